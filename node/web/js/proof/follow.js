@@ -26,6 +26,8 @@ import { incarnationOf, openRecord, seqOf, versionText } from "./record.js";
 
 const SILENT_INTERVALS = 3; /* missed heartbeats after which nodes call a participant silent */
 
+const MODE_FREEZE = 1; /* a revocation with any other mode is a removal */
+
 /** @type {Record<Verdict, string>} */
 export const reasons = {
   checked: "authentic, and directly follows the previous change",
@@ -65,7 +67,8 @@ const open = (bytes, kind, federation) => /** @type {Records[typeof kind]} */ (o
  * @returns {Uint8Array}
  */
 function decodeBase64(text) {
-  if (typeof text !== "string") throw new Fault("FORMAT", "the signed bytes are not there: ask for changes with signed=1");
+  if (typeof text !== "string")
+    throw new Fault("FORMAT", "the signed bytes are not there: ask for changes with signed=1");
   try {
     return Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
   } catch {
@@ -82,6 +85,27 @@ function decodeBase64(text) {
 function readCursor(text) {
   const parts = /^([0-9a-f]{16})\.([0-9]{1,19})$/.exec(text ?? "");
   return parts ? [BigInt(`0x${parts[1]}`), BigInt(parts[2])] : undefined;
+}
+
+/**
+ * Whether the certificate restarts a stopped feed. A contested feed needs a new incarnation. A revoked one needs a
+ * later certificate from the governors.
+ * @type {(certificate: Records["certificate"]["fields"] | undefined, feed: HeldFeed) => boolean}
+ */
+function resumesFeed(certificate, feed) {
+  if (!certificate) return false;
+  if (feed.standing === standings.contested) return certificate.incarnation > incarnationOf(feed.version);
+  return certificate.g > feed.g;
+}
+
+/** @type {(certificate: Records["certificate"]["fields"], head: Records["head"]["fields"]) => boolean} */
+function allowsHead(certificate, head) {
+  if (incarnationOf(head.version) !== certificate.incarnation) return false;
+  if (seqOf(head.version) <= certificate.floor) return false;
+  /* An incarnation's first head has no predecessor, and every other head has one. */
+  const isFirst = seqOf(head.version) === certificate.floor + 1;
+  if (isZero(head.previous) !== isFirst) return false;
+  return head.entries <= certificate.quotaEntries && head.bytes <= certificate.quotaBytes;
 }
 
 /** @implements {Declared} */
@@ -116,7 +140,12 @@ export class Follower {
 
   /** @returns {Uint8Array} */
   save() {
-    return encodeState({ federation: this.#federation, cursor: this.#cursor, charter: this.#charter?.bytes ?? new Uint8Array(), feeds: this.#feeds });
+    return encodeState({
+      federation: this.#federation,
+      cursor: this.#cursor,
+      charter: this.#charter?.bytes ?? new Uint8Array(),
+      feeds: this.#feeds,
+    });
   }
 
   /**
@@ -141,8 +170,13 @@ export class Follower {
    * @returns {Feed[]}
    */
   feeds() {
-    return Array.from(this.#feeds.values(), (feed) => ({ participant: toHex(feed.participant), version: isZero(feed.head) ? undefined : versionText(feed.version),
-      timeMs: feed.timeMs, missing: feed.since > 0n, standing: standingOf(feed) }));
+    return Array.from(this.#feeds.values(), (feed) => ({
+      participant: toHex(feed.participant),
+      version: isZero(feed.head) ? undefined : versionText(feed.version),
+      timeMs: feed.timeMs,
+      missing: feed.since > 0n,
+      standing: standingOf(feed),
+    }));
   }
 
   /**
@@ -151,8 +185,14 @@ export class Follower {
    * @returns {string[]}
    */
   overdue(nowMs) {
-    return Array.from(this.#feeds.values()).filter((feed) => feed.standing === standings.good && feed.heartbeatMs > 0 &&
-      nowMs - feed.timeMs > SILENT_INTERVALS * feed.heartbeatMs).map((feed) => toHex(feed.participant));
+    return Array.from(this.#feeds.values())
+      .filter(
+        (feed) =>
+          feed.standing === standings.good &&
+          feed.heartbeatMs > 0 &&
+          nowMs - feed.timeMs > SILENT_INTERVALS * feed.heartbeatMs,
+      )
+      .map((feed) => toHex(feed.participant));
   }
 
   /**
@@ -163,10 +203,14 @@ export class Follower {
    */
   begin(proof) {
     return this.#catchFault(() => {
-      const proven = this.#checkProof(proof), head = proven.head.fields, about = this.#describeHead(proven.head);
+      const proven = this.#checkProof(proof);
+      const head = proven.head.fields;
+      const about = this.#describeHead(proven.head);
       const stored = this.#feeds.get(about.participant);
-      if (stored && head.version < stored.version) return makeResult("repeated", about, "this proof is older than the stored state");
-      if (stored?.version === head.version && !equal(stored.head, proven.head.hash)) return this.#markContested(stored, about);
+      if (stored && head.version < stored.version)
+        return makeResult("repeated", about, "this proof is older than the stored state");
+      if (stored?.version === head.version && !equal(stored.head, proven.head.hash))
+        return this.#markContested(stored, about);
       const refused = this.#refusal(stored, proven.certificate, proven.head);
       if (refused) return refused;
       this.#storeHead(proven.head, proven.certificate, 0n);
@@ -210,7 +254,8 @@ export class Follower {
    * @returns {Told}
    */
   #checkChange({ type, as_signed: signed }, proof) {
-    if (type === "head") return this.#checkHead(decodeBase64(signed?.record), signed?.ops ? decodeBase64(signed.ops) : undefined, proof);
+    if (type === "head")
+      return this.#checkHead(decodeBase64(signed?.record), signed?.ops ? decodeBase64(signed.ops) : undefined, proof);
     if (type === "charter") return this.#checkCharter(decodeBase64(signed?.record));
     if (type === "revocation") return this.#checkRevocation(decodeBase64(signed?.record));
     return makeResult("other");
@@ -234,26 +279,33 @@ export class Follower {
    * @returns {Told}
    */
   #checkHead(bytes, opsBytes, proof) {
-    const record = open(bytes, "head"), head = record.fields, about = this.#describeHead(record);
-    const stored = this.#feeds.get(about.participant), [only] = record.signatures;
+    const record = open(bytes, "head");
+    const head = record.fields;
+    const about = this.#describeHead(record);
+    const stored = this.#feeds.get(about.participant);
+    const [only] = record.signatures;
     if (stored && equal(record.hash, stored.head)) return makeResult("repeated", about);
     /* First check the head by itself. Whether its signer may sign for this feed is checked afterwards. */
-    if (record.signatures.length !== 1 || !this.#verify(only.signer, record.hash, only.signature)) return makeResult("altered", about);
+    if (record.signatures.length !== 1 || !this.#verify(only.signer, record.hash, only.signature))
+      return makeResult("altered", about);
     if (!equal(head.federation, this.#federation)) return makeResult("foreign", about);
     if (opsBytes && !equal(opsHash(opsBytes), head.ops)) return makeResult("altered", about);
     const isKnownCertificate = stored && equal(head.certificate, stored.certificate);
     if (isKnownCertificate && !equal(only.signer, stored.key)) return makeResult("foreign", about);
     if (isKnownCertificate && stored.standing === standings.frozen) return this.#settleFrozenFeed(record, about);
     /* An old head from before the last gap may be one that was missed. Any other old head has been seen already. */
-    if (stored && head.version < stored.version) return makeResult(stored.since > head.version ? "reordered" : "repeated", about);
+    if (stored && head.version < stored.version)
+      return makeResult(stored.since > head.version ? "reordered" : "repeated", about);
     if (isKnownCertificate) return this.#advanceFeed(stored, undefined, record, opsBytes, about);
     /* The head names a certificate that is not stored, so a proof must show that the certificate is valid. */
     if (!proof) return makeResult("unproven", about);
     const proven = this.#catchFault(() => this.#checkProof(proof), "unproven");
     if ("why" in proven) return makeResult("unproven", about, proven.why);
     const { certificate } = proven;
-    if (!equal(certificate.hash, head.certificate)) return makeResult("unproven", about, "the proof is for a different certificate");
-    if (!equal(only.signer, certificate.fields.feedKey) || !equal(head.participant, certificate.fields.participant)) return makeResult("foreign", about);
+    if (!equal(certificate.hash, head.certificate))
+      return makeResult("unproven", about, "the proof is for a different certificate");
+    if (!equal(only.signer, certificate.fields.feedKey) || !equal(head.participant, certificate.fields.participant))
+      return makeResult("foreign", about);
     return this.#advanceFeed(stored, certificate, record, opsBytes, about);
   }
 
@@ -268,19 +320,32 @@ export class Follower {
    * @returns {Told}
    */
   #advanceFeed(stored, certificate, record, opsBytes, about) {
-    const head = record.fields, refused = this.#refusal(stored, certificate, record);
+    const head = record.fields;
+    const refused = this.#refusal(stored, certificate, record);
     if (refused) return refused;
-    const isSameIncarnation = stored && incarnationOf(stored.version) === incarnationOf(head.version), isNext = isSameIncarnation && head.version === stored.version + 1n;
+    const isSameIncarnation = stored && incarnationOf(stored.version) === incarnationOf(head.version);
+    const isNext = isSameIncarnation && head.version === stored.version + 1n;
     /* Two histories exist if this is a second head for the stored version, or a successor of some other head. */
-    if (stored?.version === head.version || (isNext && !equal(head.previous, stored.head))) return this.#markContested(stored, about);
-    if (isSameIncarnation && head.timeMs < stored.timeMs) return makeResult("refused", about, "it is dated earlier than the previous change");
-    /* Only a participant's very first head starts from an empty feed; a new incarnation's first head also has no predecessor. */
-    const isFirst = !stored && certificate && incarnationOf(head.version) === 1 && seqOf(head.version) === certificate.fields.floor + 1;
+    if (stored?.version === head.version || (isNext && !equal(head.previous, stored.head)))
+      return this.#markContested(stored, about);
+    if (isSameIncarnation && head.timeMs < stored.timeMs)
+      return makeResult("refused", about, "it is dated earlier than the previous change");
+    /* Only a participant's very first head starts from an empty feed, although the first head of a later
+     * incarnation has no predecessor either. */
+    const isFirst =
+      !stored &&
+      certificate &&
+      incarnationOf(head.version) === 1 &&
+      seqOf(head.version) === certificate.fields.floor + 1;
     /* Nothing was missed if the head is the next or the first one, and its operations came with it. */
-    const isComplete = Boolean((isNext || isFirst) && opsBytes), ops = opsBytes && readOps(opsBytes);
+    const isComplete = Boolean((isNext || isFirst) && opsBytes);
+    const ops = opsBytes && readOps(opsBytes);
     const after = stored && versionText(stored.version);
-    this.#storeHead(record, certificate, isComplete ? stored?.since ?? 0n : head.version);
-    return makeResult(isComplete ? "checked" : "missing", { ...about, after, ops }, !isComplete && !stored ? "genuine, and the first that was seen of this feed: read its entries" : undefined);
+    this.#storeHead(record, certificate, isComplete ? (stored?.since ?? 0n) : head.version);
+    const facts = { ...about, after, ops };
+    if (isComplete) return makeResult("checked", facts);
+    if (stored) return makeResult("missing", facts);
+    return makeResult("missing", facts, "genuine, and the first that was seen of this feed: read its entries");
   }
 
   /**
@@ -292,18 +357,14 @@ export class Follower {
    * @returns {Told | undefined}
    */
   #refusal(stored, certificate, record) {
-    const head = record.fields, about = this.#describeHead(record), admitted = certificate?.fields;
-    /* A contested feed resumes with a new incarnation; a revoked one with a later certificate from the governors
-     * (a higher `g`). */
-    const renewed = admitted && stored && (stored.standing === standings.contested ? admitted.incarnation > incarnationOf(stored.version) : admitted.g > stored.g);
-    if (stored && stored.standing !== standings.good && !renewed) return makeResult("refused", about, `the feed is ${standingOf(stored)}`);
-    const incarnation = admitted?.incarnation ?? (stored && incarnationOf(stored.version));
-    /* The head must be of the certificate's incarnation. If the certificate is given, three more rules apply: the
-     * seq is above the floor; the incarnation's first head, and no other, lacks a predecessor; and the feed is
-     * within both quotas. */
-    if (incarnationOf(head.version) !== incarnation || (admitted && (seqOf(head.version) <= admitted.floor ||
-        isZero(head.previous) !== (seqOf(head.version) === admitted.floor + 1) || head.entries > admitted.quotaEntries || head.bytes > admitted.quotaBytes)))
-      return makeResult("refused", about, "the certificate does not allow this head");
+    const head = record.fields;
+    const about = this.#describeHead(record);
+    if (stored && stored.standing !== standings.good && !resumesFeed(certificate?.fields, stored))
+      return makeResult("refused", about, `the feed is ${standingOf(stored)}`);
+    const isAllowed = certificate
+      ? allowsHead(certificate.fields, head)
+      : stored && incarnationOf(head.version) === incarnationOf(stored.version);
+    if (!isAllowed) return makeResult("refused", about, "the certificate does not allow this head");
     return undefined;
   }
 
@@ -337,10 +398,18 @@ export class Follower {
    * @param {bigint} since
    */
   #storeHead(record, certificate, since) {
-    const { participant, version, timeMs } = record.fields, id = toHex(participant), feed = this.#feeds.get(id) ?? newFeed(participant.slice());
+    const { participant, version, timeMs } = record.fields;
+    const id = toHex(participant);
+    const feed = this.#feeds.get(id) ?? newFeed(participant.slice());
     if (certificate) {
       const { feedKey, heartbeatMs, g } = certificate.fields;
-      Object.assign(feed, { certificate: certificate.hash, key: feedKey.slice(), heartbeatMs, g, standing: standings.good });
+      Object.assign(feed, {
+        certificate: certificate.hash,
+        key: feedKey.slice(),
+        heartbeatMs,
+        g,
+        standing: standings.good,
+      });
     }
     this.#feeds.set(id, Object.assign(feed, { head: record.hash, version, timeMs, since }));
   }
@@ -354,12 +423,14 @@ export class Follower {
    * @returns {Proven}
    */
   #checkProof(proof) {
-    const proven = /** @type {Proven} */ (/** @type {unknown} */ (check(proof, this.#federation, this.#verify))), stored = this.#charter?.record;
+    const proven = /** @type {Proven} */ (/** @type {unknown} */ (check(proof, this.#federation, this.#verify)));
+    const stored = this.#charter?.record;
     const counterpart = stored && proven.charters[stored.fields.version - 1];
     if (stored && !(counterpart && equal(counterpart.hash, stored.hash)))
       refuse("DENIED", "the proof does not have the charter that is held here: it is older, or of a rival one");
     const last = proven.charters[proven.charters.length - 1];
-    if (!stored || last.fields.version > stored.fields.version) this.#charter = { bytes: last.bytes.slice(), record: last };
+    if (!stored || last.fields.version > stored.fields.version)
+      this.#charter = { bytes: last.bytes.slice(), record: last };
     return proven;
   }
 
@@ -370,7 +441,10 @@ export class Follower {
    * @returns {number}
    */
   #countVotes(record, charter) {
-    return record.signatures.filter(({ signer, signature }) => charter.governors.some((it) => equal(it.key, signer)) && this.#verify(signer, record.hash, signature)).length;
+    return record.signatures.filter(
+      ({ signer, signature }) =>
+        charter.governors.some((it) => equal(it.key, signer)) && this.#verify(signer, record.hash, signature),
+    ).length;
   }
 
   /**
@@ -379,13 +453,20 @@ export class Follower {
    * @returns {Told}
    */
   #checkCharter(bytes) {
-    const record = open(bytes, "charter"), charter = record.fields, before = this.#charter?.record;
+    const record = open(bytes, "charter");
+    const charter = record.fields;
+    const before = this.#charter?.record;
     const about = { charter: charter.version, name: charter.name };
     if (before && charter.version <= before.fields.version) return makeResult("repeated", about);
     /* The first charter's hash is the federation's id. Later charters name that id. */
-    if (charter.version === 1 ? !equal(record.hash, this.#federation) : !equal(charter.federation, this.#federation)) return makeResult("foreign", about);
-    if (charter.version > 1 && !(before && equal(charter.previous, before.hash))) return makeResult("missing", about, "earlier charters are missing; the next proof contains them");
-    if (this.#countVotes(record, charter) < charter.quorum || (before && this.#countVotes(record, before.fields) < before.fields.quorum))
+    const federation = charter.version === 1 ? record.hash : charter.federation;
+    if (!equal(federation, this.#federation)) return makeResult("foreign", about);
+    if (charter.version > 1 && !(before && equal(charter.previous, before.hash)))
+      return makeResult("missing", about, "earlier charters are missing; the next proof contains them");
+    if (
+      this.#countVotes(record, charter) < charter.quorum ||
+      (before && this.#countVotes(record, before.fields) < before.fields.quorum)
+    )
       return makeResult("refused", about, "too few governors signed it");
     this.#charter = { bytes, record };
     return makeResult("checked", about);
@@ -397,14 +478,21 @@ export class Follower {
    * @returns {Told}
    */
   #checkRevocation(bytes) {
-    const record = open(bytes, "revocation", this.#federation), { participant, charter, g, mode, lastValid, reason } = record.fields;
-    const id = toHex(participant), about = { participant: id, reason, version: lastValid > 0n ? versionText(lastValid) : undefined }, stored = this.#feeds.get(id) ?? newFeed(participant.slice());
-    if (!this.#charter || !equal(charter, this.#charter.record.hash)) return makeResult("other", about, "it was signed under a different charter from the stored one");
-    if (this.#countVotes(record, this.#charter.record.fields) < this.#charter.record.fields.admit) return makeResult("refused", about, "too few governors signed it");
+    const record = open(bytes, "revocation", this.#federation);
+    const { participant, charter, g, mode, lastValid, reason } = record.fields;
+    const id = toHex(participant);
+    const about = { participant: id, reason, version: lastValid > 0n ? versionText(lastValid) : undefined };
+    const stored = this.#feeds.get(id) ?? newFeed(participant.slice());
+    if (!this.#charter || !equal(charter, this.#charter.record.hash))
+      return makeResult("other", about, "it was signed under a different charter from the stored one");
+    if (this.#countVotes(record, this.#charter.record.fields) < this.#charter.record.fields.admit)
+      return makeResult("refused", about, "too few governors signed it");
     /* The revocation changes nothing if a later certificate supersedes it, or if the feed is already removed. */
     if (g < stored.g || stored.standing === standings.removed) return makeResult("repeated", about);
-    /* Mode 1 is a freeze. */
-    this.#feeds.set(id, Object.assign(stored, { g, standing: mode === 1 ? standings.frozen : standings.removed }));
+    this.#feeds.set(
+      id,
+      Object.assign(stored, { g, standing: mode === MODE_FREEZE ? standings.frozen : standings.removed }),
+    );
     return makeResult("revoked", about);
   }
 }

@@ -6,15 +6,18 @@ import { textValid } from "./record.js";
 /** @import { Operation } from "../../../packaging/npm/index.js" */
 
 const OPS_MAX = 8192;
+
 const OPS_BYTES_MAX = 1024 * 1024;
 const KEY_BYTES_MAX = 1024;
 const MEDIA_TYPE_BYTES_MAX = 128;
 const CONTENT_BYTES_MAX = 1024 * 1024;
+
 /**
  * The operations by their code on the wire. `width` is the length of the array that encodes one.
  * @type {({ op: Operation["op"], width: number } | undefined)[]}
  */
 const kinds = [undefined, { op: "put", width: 6 }, { op: "status", width: 3 }, { op: "delete", width: 2 }];
+
 /** @type {Operation["status"][]} */
 export const statuses = [undefined, "active", "deprecated", "ended", "revoked"];
 
@@ -42,7 +45,8 @@ function readText(reader, bytesMax) {
  * @returns {Omit<Operation, "key_hash">}
  */
 function readOp(reader) {
-  const width = reader.array(2, 6), { op, width: expectedWidth } = kinds[reader.uint(3)] ?? {};
+  const width = reader.array(2, 6);
+  const { op, width: expectedWidth } = kinds[reader.uint(3)] ?? {};
   if (!op || width !== expectedWidth) throw new Fault("FORMAT", "no operation looks so");
   /** @type {Omit<Operation, "key_hash">} */
   const operation = { op, key: readText(reader, KEY_BYTES_MAX) };
@@ -65,11 +69,14 @@ function readOp(reader) {
  * @returns {Operation[]}
  */
 export function readOps(bytes) {
-  const reader = new Reader(bytes), list = [];
+  const reader = new Reader(bytes);
+  const list = [];
   if (bytes.length > OPS_BYTES_MAX) refuse("FORMAT", "larger than a delta may be");
   const count = reader.array(0, OPS_MAX);
+
   for (let previousHash, i = 0; i < count; i++) {
-    const op = readOp(reader), keyHash = hash("fedcat.key.1", new TextEncoder().encode(op.key));
+    const op = readOp(reader);
+    const keyHash = hash("fedcat.key.1", new TextEncoder().encode(op.key));
     if (previousHash && compare(previousHash, keyHash) >= 0) refuse("FORMAT", "operations are not in order");
     list.push({ ...op, key_hash: toHex(keyHash) });
     previousHash = keyHash;
