@@ -14,6 +14,7 @@ static const struct fc_span keywords[FC_LD_KEYWORDS] = {
 
 enum fc_ld_keyword fc_ld_keyword(struct fc_span text)
 {
+    /* The shortest keyword is "@id". */
     if (text.len < 3 || text.data[0] != '@')
         return FC_LD_NO_KEYWORD;
     for (unsigned i = 1; i < FC_LD_KEYWORDS; i++)

@@ -1,4 +1,5 @@
-/* Values as literals of RDF (API, 8.2.2), in their canonical lexical forms (8.6). */
+/* Converts JSON-LD values to RDF literals (JSON-LD 1.1 API, 8.2.2), in their canonical lexical
+ * forms (8.6). */
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,6 +21,7 @@ static void write_double(double value, char out[NUMBER_BYTES])
         snprintf(out, NUMBER_BYTES, "%sINF", value < 0 ? "-" : "");
         return;
     }
+    /* The comparison turns negative zero into zero. */
     snprintf(text, sizeof text, "%.15E", value == 0 ? 0.0 : value);
     char *exponent = strchr(text, 'E'), *end = exponent;
     while (end[-1] == '0' && end[-2] != '.')
@@ -32,7 +34,7 @@ static void write_double(double value, char out[NUMBER_BYTES])
 static const char *write_number(const struct fc_json_view *value, bool as_double,
                                 char out[NUMBER_BYTES])
 {
-    enum { DIGITS_MAX = 21 };
+    enum { DIGITS_MAX = 21 }; /* of an integer below 10^21 */
     double real = fc_json_view_real(value);
     size_t digits = value->text.data[0] == '-' ? value->text.len - 1 : value->text.len;
     /* By the specification, a number with a fraction or of at least 10^21 is a double. */
@@ -56,6 +58,8 @@ const char *fc_ld_format_number(struct fc_span json, bool as_double, char out[FC
     return write_number(&value, as_double, out);
 }
 
+/* Makes `*term` an rdf:JSON literal, whose text is the canonical JSON (JCS, RFC 8785) of
+ * `value`. */
 static enum fc_err write_json(struct fc_ld *ld, const struct fc_json_view *value,
                               struct fc_rdf_term *term)
 {
@@ -67,6 +71,7 @@ static enum fc_err write_json(struct fc_ld *ld, const struct fc_json_view *value
     term->datatype = fc_span_str(FC_RDF_NS "JSON");
     if (err != FC_OK)
         return err;
+    /* Concatenating with "" copies the text from the scratch buffer into the arena. */
     return fc_ld_concat(ld, fc_buf_span(&ld->buf), fc_span("", 0), &term->text);
 }
 

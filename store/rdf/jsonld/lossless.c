@@ -15,7 +15,9 @@ void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, s
     ld->lossless = mode;
     ld->steps_left = (FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * bytes) / divisor;
     ld->arena.bytes_max = (FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * bytes) / divisor;
+    /* `arena` holds this document, and `shared` holds the context cache. */
     ld->shared.bytes_max = FC_LD_MEMORY / divisor;
+    /* Expansion starts in the empty context. Marking it as complete lets it cache lookups. */
     ld->empty_context->ready = true;
 }
 

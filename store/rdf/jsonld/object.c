@@ -38,6 +38,8 @@ enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint
         return FC_OK;
     }
 
+    /* Wrap each item in its own graph. The first wrapper was allocated above, and each round
+     * allocates the next. */
     result->items = (struct fc_ld_items){0};
     for (struct fc_ld_item *item = items.first, *next; item; item = next) {
         next = item->next;
@@ -81,7 +83,8 @@ static bool is_json_type(const struct fc_span *type)
     return type->data && fc_span_eq(*type, fc_span_str("@json"));
 }
 
-/* Repairs a value object by dropping extra or conflicting entries. */
+/* Validates an object with @value, and sets the type of `item`, the value made from it. Each extra
+ * or conflicting entry is reported and dropped. */
 static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *item)
 {
     static const unsigned allowed = FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_INDEX) |
@@ -89,6 +92,7 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
                                     FC_LD_BIT(FC_LD_AT_VALUE);
     static const unsigned string_keywords =
         FC_LD_BIT(FC_LD_AT_LANGUAGE) | FC_LD_BIT(FC_LD_AT_DIRECTION);
+    /* Messages name the property that holds the object, if there is one. */
     const struct fc_json_view *member = object->key ? object->key : object->value;
     const struct fc_ld_name *type = object->node.types;
     enum fc_err err = FC_OK;
@@ -101,6 +105,7 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
             "a value cannot have both a type and a language: the type is ignored");
         type = NULL;
     }
+    /* A JSON literal may have any value, and the caller has already set its type. */
     if (err != FC_OK || (type && is_json_type(&type->iri)))
         return err;
 
@@ -169,7 +174,8 @@ static enum fc_err finish_list(struct fc_ld_object *object, struct fc_ld_result 
     return FC_OK;
 }
 
-/* Appends the properties of a value, list or set object as a node. */
+/* A value, list or set object may not have properties. Lossless mode must not drop them, so this
+ * appends an extra node that holds them. */
 static enum fc_err keep_properties(struct fc_ld_object *object, struct fc_ld_result *out)
 {
     struct fc_ld_item *item = fc_ld_new_item(object->ld, FC_LD_NODE, object->element->at);
@@ -181,8 +187,8 @@ static enum fc_err keep_properties(struct fc_ld_object *object, struct fc_ld_res
     return FC_OK;
 }
 
-/* Whether the specification drops this node: it has only @language or, at the top level, at most an
- * @id. */
+/* Whether the specification drops this node. It drops an object that has only @language. At the top
+ * level, it also drops one that is empty or has only @id. */
 static bool is_empty_node(const struct fc_ld_object *object, bool top_level)
 {
     if (object->node.properties.count > 0 || object->node.reverse)
@@ -207,7 +213,7 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_
     else
         out->is_null = is_empty_node(object, top_level);
 
-    /* A value or list outside any property is dropped. */
+    /* A value or list outside any property is dropped. (A node has no item yet at this point.) */
     if (top_level && !is_set && out->items.first)
         out->is_null = true;
     if (out->is_null)

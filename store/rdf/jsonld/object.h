@@ -1,12 +1,18 @@
-/* Object expansion state (API, 5.1.2), shared by scopes.c (which contexts apply), keywords.c and
- * expand.c (the members) and object.c (the result). */
+/* The internals of JSON-LD expansion (JSON-LD 1.1 API, 5.1.2), which turns JSON into "items":
+ * nodes, values and lists with full IRIs. For each JSON object, scopes.c first works out the active
+ * context. keywords.c and expand.c then collect its members in a struct fc_ld_object, and object.c
+ * turns that into the result.
+ *
+ * A "term" is a name that a context defines. Its definition may carry a "scoped" context, which
+ * applies where the term is used as a property or as a type. An "embedded" context is an object's
+ * own "@context". Lossless mode is described in lossless.h. */
 #ifndef FC_STORE_RDF_JSONLD_OBJECT_H
 #define FC_STORE_RDF_JSONLD_OBJECT_H
 
 #include "store/rdf/jsonld/internal.h"
 
-/* The kind of active property: none (at the top level and in @included), @graph, @reverse, or an
- * ordinary key. */
+/* What a value stands under, which the specification calls its active property: nothing (at the top
+ * level and in @included), @graph, @reverse, or an ordinary key. */
 enum fc_ld_under { FC_LD_UNDER_NOTHING, FC_LD_UNDER_GRAPH, FC_LD_UNDER_REVERSE, FC_LD_UNDER_KEY };
 
 /* Where a value stands in the document: its active property and active context. */
@@ -15,7 +21,9 @@ struct fc_ld_place {
     struct fc_ld_context *context;
     const struct fc_json_view *key; /* the member that holds the value, with FC_LD_UNDER_KEY */
     const struct fc_ld_term *term;  /* the key's definition in that context; may be NULL */
-    bool in_list, from_map;         /* directly inside @list; a value of an index, id or type map */
+    /* `in_list` is set directly inside @list. `from_map` is set for the values of an index, id or
+     * type map. */
+    bool in_list, from_map;
 };
 
 /* The expansion of one JSON value. */
@@ -29,8 +37,8 @@ struct fc_ld_result {
  * value, a list or a set. */
 struct fc_ld_object {
     struct fc_ld *ld;
-    const struct fc_json_view *element;
-    const struct fc_json_view *key; /* the member that holds it, or NULL */
+    const struct fc_json_view *element; /* the JSON object */
+    const struct fc_json_view *key;     /* the member that holds it, or NULL */
     struct fc_ld_context *context;
     struct fc_ld_context *type_context; /* `context` before type-scoped contexts were applied */
     unsigned keywords;                  /* those seen so far, as a set of FC_LD_BIT */
@@ -38,12 +46,14 @@ struct fc_ld_object {
     struct fc_ld_item node;           /* its id, types, properties and graph */
     struct fc_ld_name *last_type;     /* the end of `node.types` */
     const struct fc_json_view *value; /* its @value member, or NULL */
+    /* The values of its @language, @index and @direction, if any. */
     struct fc_span language, index;
     enum fc_ld_direction direction;
     struct fc_ld_result contents; /* of its @list or @set */
 };
 
-/* Calls fc_ld_warn for one of the object's members or values. */
+/* Reports a problem with one of the object's members or values, through fc_ld_warn. FC_OK means
+ * that the caller continues without that value. */
 FC_MUST_USE enum fc_err fc_ld_object_warn(const struct fc_ld_object *object, enum fc_ld_code code,
                                           const struct fc_json_view *value, const char *message);
 
@@ -54,7 +64,8 @@ FC_MUST_USE enum fc_err fc_ld_place_with_context(struct fc_ld *ld, const struct 
                                                  struct fc_ld_context *context,
                                                  struct fc_ld_place *to);
 
-/* Applies a term's scoped context, in any mode. */
+/* Applies a term's scoped context to `active`, using the cache that belongs to the reader's mode.
+ * `flags` is FC_LD_OVERRIDE for a property, and FC_LD_NO_PROPAGATE for a type. */
 FC_MUST_USE enum fc_err fc_ld_apply_scope(struct fc_ld *ld, struct fc_ld_context *active,
                                           const struct fc_ld_term *term, unsigned flags,
                                           struct fc_ld_context **result);
@@ -69,8 +80,8 @@ FC_MUST_USE enum fc_err fc_ld_object_apply_contexts(struct fc_ld_object *object,
 /* Finds out whether the object has the type @json, even before its types are expanded. */
 FC_MUST_USE enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_json);
 
-/* Expands a keyword whose value contains no nodes. For any other keyword, it only sets `*handled`
- * to false. */
+/* Stores the value of @id, @type, @value, @language, @direction or @index in `object`. For any
+ * other keyword, it only sets `*handled` to false. */
 FC_MUST_USE enum fc_err fc_ld_object_expand_keyword(struct fc_ld_object *object,
                                                     enum fc_ld_keyword keyword,
                                                     const struct fc_json_view *member,
@@ -112,8 +123,9 @@ FC_MUST_USE enum fc_err fc_ld_object_finish(struct fc_ld_object *object,
 
 /* -- expand.c ---------------------------------------------------------------------------------- */
 
-/* Most objects in catalogues are {"@id": ...} or {"@value": ..., "@language": ...}. If the term of
- * their property has no scoped context, they need none of the general steps. */
+/* Whether the object is exactly {"@id": "..."}, under a term without a scoped context. `term` may
+ * be NULL. Most objects in catalogues have this form or the next, and need none of the general
+ * steps. */
 static inline bool fc_ld_is_simple_reference(const struct fc_ld_term *term,
                                              const struct fc_json_view *object)
 {
@@ -122,6 +134,7 @@ static inline bool fc_ld_is_simple_reference(const struct fc_ld_term *term,
            fc_span_eq(id->name, fc_span_str("@id")) && !(term && term->context);
 }
 
+/* The same test for {"@value": "...", "@language": "..."}, in that order. */
 static inline bool fc_ld_is_simple_string(const struct fc_ld_term *term,
                                           const struct fc_json_view *object)
 {
@@ -137,7 +150,8 @@ FC_MUST_USE enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
                                                    const struct fc_ld_term *term,
                                                    struct fc_ld_result *out);
 
-/* Reports an undefined key, and reads any documents nested under it. */
+/* Reports an undefined key. In lenient mode, a value with its own "@context" is read nevertheless,
+ * and its nodes are added to `object->node.included`. */
 FC_MUST_USE enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
                                                     const struct fc_json_view *member);
 

@@ -1,4 +1,6 @@
-/* Builders for expanded items and their properties. */
+/* Builders for the items (nodes, values and lists) of an expanded JSON-LD document, and for a
+ * node's properties. The properties form a linked list in document order, which gets a hash index
+ * once it is long. */
 #include <string.h>
 
 #include "store/rdf/jsonld/reader.h"
@@ -53,7 +55,8 @@ static bool has_iri(const struct fc_ld_property *property, struct fc_span iri, u
     return property->hash == hash && fc_span_eq(property->iri, iri);
 }
 
-/* Returns the property or NULL, and sets `*steps` to the cost of the search. */
+/* Returns the property or NULL. Sets `*steps` to what the search costs from the document's work
+ * budget: one step, and one more for each hash collision. */
 static struct fc_ld_property *find_property(const struct fc_ld_properties *properties,
                                             struct fc_span iri, uint32_t hash, uint64_t *steps)
 {

@@ -1,4 +1,6 @@
-/* Reader state shared by all steps: memory, limits and error reporting. */
+/* The JSON-LD reader's lifecycle, memory, limits and error reporting. A reader has two arenas:
+ * `shared` keeps contexts for the reader's lifetime, and `arena` is cleared for each document.
+ * fc_ld_alloc uses whichever `current_arena` points to. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -25,7 +27,8 @@ enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **out
     if (options->base.len > 0)
         ld->empty_context->base = options->base;
     ld->current_arena = &ld->arena;
-    ld->arena.source = &fc_spill_source; /* a document that has no parts may be large */
+    /* A document that must be read at once may be large, so its memory may spill to disk. */
+    ld->arena.source = &fc_spill_source;
     return FC_OK;
 }
 
@@ -93,6 +96,7 @@ void fc_ld_report_limit(struct fc_ld *ld)
 
 enum fc_err fc_ld_concat(struct fc_ld *ld, struct fc_span a, struct fc_span b, struct fc_span *out)
 {
+    /* Copying costs one step of the work budget for every four bytes. */
     enum fc_err err = fc_ld_spend(ld, 1 + (a.len + b.len) / 4);
     if (err != FC_OK)
         return err;
@@ -117,6 +121,7 @@ enum fc_err fc_ld_fail(struct fc_ld *ld, enum fc_ld_code code, struct fc_span na
     *error = (struct fc_ld_fault){.code = code};
     snprintf(error->text, sizeof error->text, "\"%.*s%s\": %s", (int)len, (const char *)name.data,
              len < name.len ? "…" : "", message);
+    /* `at` may point into a remote context, and then has no line in this document. */
     if (at && at >= ld->text.data && at <= ld->text.data + ld->text.len)
         fc_json_view_place(ld->text, at, &error->line, &error->column);
     return FC_E_FORMAT;
@@ -127,9 +132,11 @@ enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span na
 {
     bool in_document = at && at >= ld->text.data && at <= ld->text.data + ld->text.len;
     const struct fc_ld_odd warning = {code, name, in_document ? at : NULL, message, fc_span("", 0)};
+    /* `options.odd` is the caller's warning callback. */
     if (fc_ld_is_lenient(ld))
         return ld->options.odd(ld->options.ctx, &warning);
-    if (code == FC_LD_KEY || code == FC_LD_ALONE) /* the specification ignores these */
+    /* The specification silently ignores undefined keys and values outside any property. */
+    if (code == FC_LD_KEY || code == FC_LD_ALONE)
         return FC_OK;
     return fc_ld_fail(ld, code, name, at, message);
 }

@@ -1,4 +1,6 @@
-/* The limits on the memory and the steps of one document. */
+/* Enforces the JSON-LD reader's limits on memory and work for one document, so that a small,
+ * hostile document cannot use much of either. Work is counted in "steps", such as a lookup or a
+ * term definition. jsonld.h has the numbers. */
 #ifndef FC_STORE_RDF_JSONLD_READER_H
 #define FC_STORE_RDF_JSONLD_READER_H
 
@@ -8,8 +10,9 @@
  */
 void fc_ld_report_limit(struct fc_ld *ld);
 
-/* The error after a failed allocation. A macro, so that the static analyser sees at any depth of
- * calls that it is never FC_OK. */
+/* Gives the error to return after a failed allocation. If the arena has reached its limit, this
+ * records a message and gives FC_E_BOUND. Otherwise it gives FC_E_NOMEM. It is a macro so that the
+ * static analyser sees, at any depth of calls, that the result is never FC_OK. */
 #define fc_ld_no_memory(ld)                                                                        \
     ((ld)->current_arena->over_limit ? (fc_ld_report_limit(ld), FC_E_BOUND) : FC_E_NOMEM)
 

@@ -1,4 +1,6 @@
-/* Remote context cache: each context is loaded once and kept in parsed form. */
+/* The cache of remote JSON-LD contexts. Each URL is requested from the `load` callback only once.
+ * The parsed result is kept in the list `ld->loaded`, in the `shared` arena, which lasts as long as
+ * the reader. A URL that the callback does not know is cached too, as `missing`. */
 #include <string.h>
 
 #include "store/rdf/jsonld/reader.h"
@@ -45,6 +47,8 @@ static enum fc_err report_missing(struct fc_ld *ld, struct fc_span url, const ui
     return fc_ld_fail(ld, FC_LD_LOADING_CONTEXT, url, at, text);
 }
 
+/* Lossless mode (lossless.h) reports an unknown URL every time that it is used. This collects the
+ * URLs for context_cache.c, which stores them with the context that it is building. */
 enum fc_err fc_ld_record_unknown_context(struct fc_ld *ld, struct fc_span url)
 {
     if (!ld->lossless)

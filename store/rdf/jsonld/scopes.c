@@ -1,13 +1,21 @@
-/* Which contexts apply to a JSON object (JSON-LD 1.1 API, 5.1.2, steps 7 to 11). A term's
- * definition may carry a "scoped" context, which applies where the term is used as a property or as
- * a type. A nested node first reverts to the context before its parent's type-scoped ones
- * (`previous`). Then it applies the scoped context of its property, its own embedded "@context",
- * and the scoped contexts of its types. */
+/* Works out which contexts apply to a JSON object (JSON-LD 1.1 API, 5.1.2, steps 7 to 11).
+ *
+ * A term's definition may carry a "scoped" context, which applies where the term is used as a
+ * property or as a type. A type's scoped context does not reach into nested nodes, so a nested node
+ * first reverts to the context that was active before it (`previous`). The node then applies the
+ * scoped context of its property, its own embedded "@context", and the scoped contexts of its
+ * types.
+ *
+ * A "symbol" is the result of looking a name up in a context: its definition (`term`) and its
+ * expansion (`iri`). Lossless mode (lossless.h) follows the same rules, but has its own cache of
+ * contexts. */
 #include <stdlib.h>
 
 #include "store/rdf/jsonld/object.h"
 #include "store/rdf/jsonld/reader.h"
 
+/* Copies a value's place (its key and active context), replacing the context. The key is looked up
+ * again, since the new context may define it differently. */
 enum fc_err fc_ld_place_with_context(struct fc_ld *ld, const struct fc_ld_place *from,
                                      struct fc_ld_context *context, struct fc_ld_place *to)
 {
@@ -39,8 +47,8 @@ static bool may_be_keyword(const struct fc_ld_context *context, struct fc_span n
     return name.len <= context->alias_len_max || name.data[0] == '@';
 }
 
-/* Finds out whether the element is a nested node, into which a type-scoped context does not
- * propagate. Value objects and node references are not. */
+/* Sets `*is_new_node`, unless the element is a value object (with @value) or a node reference (with
+ * only @id). Those two keep their parent's type-scoped context. */
 static enum fc_err starts_new_node(struct fc_ld *ld, struct fc_ld_context *context,
                                    const struct fc_json_view *element, bool *is_new_node)
 {
@@ -105,7 +113,8 @@ static enum fc_err find_scoped_types(const struct fc_ld_object *object, struct s
     return err;
 }
 
-/* Applies type-scoped contexts in lexicographic order. A single one needs no allocation. */
+/* Applies the scoped contexts of the object's types, in lexicographic order. The first search has
+ * space for one type. If it counts more, it is repeated with an allocated list. */
 static enum fc_err apply_type_scopes(struct fc_ld_object *object)
 {
     struct scoped_type single, *list = &single;
@@ -135,6 +144,7 @@ enum fc_err fc_ld_object_apply_contexts(struct fc_ld_object *object,
     enum fc_err err = FC_OK;
     bool is_new_node = false;
     *context = place->context;
+    /* For a value in an index, id or type map, the caller has already chosen the context. */
     if ((*context)->previous && !place->from_map)
         err = starts_new_node(object->ld, *context, object->element, &is_new_node);
     if (is_new_node)
@@ -148,6 +158,7 @@ enum fc_err fc_ld_object_apply_contexts(struct fc_ld_object *object,
         err = fc_ld_context_apply(object->ld, *context, embedded, object->ld->options.base, 0,
                                   context);
 
+    /* The type names themselves are expanded without their own scoped contexts. */
     object->type_context = *context;
     if (err != FC_OK)
         return err;

@@ -23,9 +23,9 @@ struct entries {
 /* A definition under construction. */
 struct definition {
     struct fc_ld *ld;
-    const struct fc_ld_local *local;
-    struct fc_ld_symbol *symbol;
-    struct fc_ld_term *term;
+    const struct fc_ld_local *local; /* the context that is being built */
+    struct fc_ld_symbol *symbol;     /* the name that is being defined */
+    struct fc_ld_term *term;         /* the result */
     const struct entries *entries;
     bool dropped; /* it has no IRI mapping and is ignored */
 };
@@ -44,12 +44,14 @@ static enum fc_err ignore_entry(const struct definition *def, enum fc_ld_code co
     return fc_ld_warn(def->ld, code, def->symbol->name, def->symbol->entry->at, message);
 }
 
+/* Whether the IRI ends in one of RFC 3986's "gen-delims". NUL is excluded first, because strchr
+ * would find it. */
 static bool ends_with_delimiter(struct fc_span iri)
 {
     return iri.len > 0 && iri.data[iri.len - 1] && strchr(":/?#[]@", iri.data[iri.len - 1]);
 }
 
-/* A term with an inner colon or any slash must expand to itself. */
+/* Whether the name has a slash, or a colon that is neither its first nor its last character. */
 static bool looks_like_iri(struct fc_span name)
 {
     const uint8_t *colon = name.len > 2 ? memchr(name.data + 1, ':', name.len - 2) : NULL;
@@ -84,6 +86,7 @@ static enum fc_err define_dependencies(const struct definition *def, struct fc_s
     bool has_authority =
         len > 0 && text.len >= len + 3 && memcmp(text.data + len + 1, "//", 2) == 0;
     enum fc_err err = fc_ld_keyword(text) ? FC_OK : define_dependency(def, text);
+    /* In "http://..." and "_:b", the text before the colon is never a prefix. */
     if (err == FC_OK && len > 0 && !has_authority && !fc_ld_is_blank(text))
         err = define_dependency(def, fc_span(text.data, len));
     return err;
@@ -116,6 +119,7 @@ static enum fc_err set_type(struct definition *def)
     if (err != FC_OK)
         return err;
 
+    /* The type must be @id, @vocab or an absolute IRI. JSON-LD 1.1 also allows @json and @none. */
     bool needs_1_1 = iri->keyword == FC_LD_AT_JSON || iri->keyword == FC_LD_AT_NONE;
     bool is_type_keyword =
         needs_1_1 || iri->keyword == FC_LD_AT_ID || iri->keyword == FC_LD_AT_VOCAB;
@@ -195,17 +199,19 @@ static enum fc_err set_id(struct definition *def)
      * In 1.1 its definition must be a string that ends in a delimiter or is a blank node id.
      * `namespace` marks a term that fails only because its definition is an object; lenient mode
      * accepts it as a prefix. */
-    bool plain = !memchr(name.data, ':', name.len) && !memchr(name.data, '/', name.len);
+    bool may_be_prefix = !memchr(name.data, ':', name.len) && !memchr(name.data, '/', name.len);
     bool implies_prefix =
         def->entries->simple && (ends_with_delimiter(iri->text) || fc_ld_is_blank(iri->text));
-    def->term->prefix = plain && (def->ld->options.mode_1_0 || implies_prefix);
-    def->term->namespace = plain && !def->term->prefix &&
+    def->term->prefix = may_be_prefix && (def->ld->options.mode_1_0 || implies_prefix);
+    def->term->namespace = may_be_prefix && !def->term->prefix &&
                            !def->entries->by_keyword[FC_LD_AT_PREFIX] &&
                            ends_with_delimiter(iri->text);
     return check_maps_to_itself(def);
 }
 
-/* Derives the IRI mapping from the term itself. */
+/* Derives the IRI from the term's name, for a definition without @id. A name with a colon is a
+ * compact IRI if its prefix is defined, and otherwise an absolute IRI. Any other name is appended
+ * to @vocab. */
 static enum fc_err set_iri_from_name(struct definition *def)
 {
     struct fc_span name = def->symbol->name;
@@ -297,6 +303,7 @@ static enum fc_err set_container(struct definition *def)
     return FC_OK;
 }
 
+/* Handles "@index", which names the property that receives the keys of an index map. */
 static enum fc_err set_index(struct definition *def)
 {
     const struct fc_json_view *index = def->entries->by_keyword[FC_LD_AT_INDEX];
@@ -309,6 +316,7 @@ static enum fc_err set_index(struct definition *def)
     enum fc_err err = FC_OK;
     if (allowed)
         err = expand_iri(def, index->text, &iri);
+    /* If @index is not allowed here, `iri` is still null. */
     if (err == FC_OK && (!iri.text.data || !fc_ld_is_iri(iri.text)))
         return ignore_entry(def, FC_LD_TERM_DEFINITION,
                             "its @index is not a property, or its @container lacks @index");
@@ -317,7 +325,7 @@ static enum fc_err set_index(struct definition *def)
     return err;
 }
 
-static enum fc_err set_language(struct definition *def)
+static enum fc_err set_language_and_direction(struct definition *def)
 {
     const struct fc_json_view *language = def->entries->by_keyword[FC_LD_AT_LANGUAGE];
     const struct fc_json_view *direction = def->entries->by_keyword[FC_LD_AT_DIRECTION];
@@ -390,8 +398,8 @@ static enum fc_err check_entries(struct definition *def)
 static enum fc_err build_term(struct definition *def)
 {
     static enum fc_err (*const steps[])(struct definition *) = {
-        check_entries, set_type,     set_iri,  set_container,
-        set_index,     set_language, set_nest, set_prefix};
+        check_entries, set_type,  set_iri, set_container, set_index, set_language_and_direction,
+        set_nest,      set_prefix};
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < sizeof steps / sizeof steps[0] && err == FC_OK && !def->dropped; i++)
         err = steps[i](def);
@@ -403,6 +411,8 @@ static enum fc_err build_term(struct definition *def)
     return err;
 }
 
+/* Indexes the members of a definition by keyword. A definition that is not an object is short for
+ * {"@id": value}. */
 static void read_entries(const struct fc_json_view *value, struct entries *entries)
 {
     static const unsigned known =
@@ -428,10 +438,10 @@ static void read_entries(const struct fc_json_view *value, struct entries *entri
 static bool is_type_definition(const struct entries *entries, const struct fc_json_view *value)
 {
     const struct fc_json_view *container = entries->by_keyword[FC_LD_AT_CONTAINER];
-    uint32_t known = container ? 1 : 0;
+    uint32_t allowed_count = container ? 1 : 0;
     if (entries->by_keyword[FC_LD_AT_PROTECTED])
-        known++;
-    return value->kind == FC_JSON_OBJECT && value->count > 0 && value->count == known &&
+        allowed_count++;
+    return value->kind == FC_JSON_OBJECT && value->count > 0 && value->count == allowed_count &&
            (!container || fc_json_view_is(container, "@set"));
 }
 
@@ -454,7 +464,9 @@ static bool may_define(const struct fc_ld *ld, const struct fc_ld_symbol *symbol
     return !*code && !fc_ld_has_keyword_form(symbol->name);
 }
 
-/* Spends steps, because looking up every member of an object takes quadratic time. */
+/* Returns the member with this name, or NULL if there is none or the work budget has run out. The
+ * search is charged to that budget, because looking up every member of an object takes quadratic
+ * time. */
 static const struct fc_json_view *find_member(struct fc_ld *ld, const struct fc_json_view *object,
                                               struct fc_span name)
 {
@@ -475,6 +487,9 @@ static bool same_json(struct fc_ld *ld, const struct fc_json_view *a, const stru
         return a->truth == b->truth;
     if (a->kind != FC_JSON_ARRAY && a->kind != FC_JSON_OBJECT)
         return a->kind == FC_JSON_NULL || fc_span_eq(a->text, b->text);
+
+    /* Walk both in step. Array items have no names, so they are paired by position. An object's
+     * member is searched for only if the names at this position differ. */
     const struct fc_json_view *x = a->first, *y = b->first;
     while (x && y) {
         const struct fc_json_view *match =
@@ -524,7 +539,7 @@ enum fc_err fc_ld_define_term(struct fc_ld *ld, const struct fc_ld_local *local,
 {
     struct entries entries;
     struct definition def = {.ld = ld, .local = local, .symbol = symbol, .entries = &entries};
-    const struct fc_ld_term *previous = symbol->term;
+    const struct fc_ld_term *previous = symbol->term; /* inherited from an outer context */
     enum fc_ld_code code;
     if (symbol->state == FC_LD_DEFINED)
         return FC_OK;
