@@ -22,6 +22,7 @@ static bool is_router(const struct fc_delimited_reader *row)
     return fc_ascii_begins(row->fields[1], "@") && fc_span_contains(row->raw, "->");
 }
 
+/* Whether the row is from an .intra file, whose router names have ",+" after the city. */
 static bool is_link(const struct fc_delimited_reader *row)
 {
     return row->count == 3 && fc_span_contains(row->fields[0], ",+") &&
@@ -36,7 +37,9 @@ bool fc_import_is_rocketfuel(struct fc_span text)
     return found;
 }
 
-/* The country in "London,+UnitedKingdom209". Two capitals, as in "Dallas,+TX", are a US state. */
+/* Sets a node's country from the part of its location after the last comma. For example,
+ * "London,+UnitedKingdom209" gives "united kingdom". Two letters other than UK, as in "Dallas,+TX",
+ * are taken to be a US state. */
 static void set_country(struct fc_builder *builder, uint32_t node, struct fc_span location)
 {
     const uint8_t *comma = location.len > 0 ? memrchr(location.data, ',', location.len) : NULL;
@@ -64,7 +67,9 @@ static void read_router(struct fc_builder *builder, const struct fc_delimited_re
     struct fc_span uid = row->fields[0], location = row->fields[1];
     uint32_t node = fc_builder_find_or_add_node(builder, uid);
     if (location.data[0] == '@' && fc_span_contains(location, ",")) {
-        char name[2 * FC_TOPOLOGY_NAME_MAX]; /* as the .intra files name routers */
+        /* Name the router as the .intra files do: the location without its "@", and then the
+         * uid. */
+        char name[2 * FC_TOPOLOGY_NAME_MAX];
         snprintf(name, sizeof name, "%.*s%.*s", (int)location.len - 1,
                  (const char *)location.data + 1, (int)uid.len, (const char *)uid.data);
         fc_builder_set_text(builder,
@@ -82,7 +87,9 @@ static void read_router(struct fc_builder *builder, const struct fc_delimited_re
     }
 }
 
-/* Only the name of the file tells weights from latencies. */
+/* Adds the attribute for the third column of an .intra file, and returns its number. The builder
+ * takes "column 3" to be the latency. Only the file's name shows whether it is, or whether it is a
+ * routing weight. If the user chose the latency attribute, the name is not consulted. */
 static uint16_t add_third_column(struct fc_builder *builder)
 {
     const char *slash = strrchr(builder->file, '/'), *name = slash ? slash + 1 : builder->file;

@@ -1,4 +1,5 @@
-/* Turns raw nodes into sites: unique names, ISO country codes, valid coordinates and hubs. */
+/* Turns the nodes as the file listed them into the topology's sites. A site has a unique name. It
+ * may also have an ISO country code, valid coordinates, and another site as its hub. */
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
@@ -32,7 +33,8 @@ static void compose_name(char name[FC_TOPOLOGY_NAME_MAX], const char *label, con
     memcpy(name + trimmed.len, suffix, strlen(suffix) + 1);
 }
 
-/* Registers the node's name. Returns false if another node has it. */
+/* Adds the node to `names`, which maps each name to the first node that has it. Returns false if
+ * the name is taken. */
 static bool claim_name(struct fc_builder *builder, struct fc_hash_map *names, uint32_t node)
 {
     struct fc_span name = fc_span_str(builder->out->sites[node].name);
@@ -42,8 +44,9 @@ static bool claim_name(struct fc_builder *builder, struct fc_hash_map *names, ui
     return true;
 }
 
-/* Makes a name unique by appending "-2", "-3" and so on. `suffixes_used` is indexed by the first
- * node with the name. */
+/* Makes a name unique by appending "-2", "-3" and so on. If node n was the first with that name,
+ * `suffixes_used[n]` counts the suffixes tried so far, so that the next duplicate continues from
+ * there. */
 static void rename_site(struct fc_builder *builder, struct fc_hash_map *names, uint32_t node,
                         uint32_t *suffixes_used)
 {
@@ -62,7 +65,7 @@ static void name_sites(struct fc_builder *builder, struct fc_hash_map *names)
 {
     struct fc_site *sites = builder->out->sites;
     uint64_t changed = 0, renamed = 0;
-    const char *changed_name = "", *new_name = "";
+    const char *changed_example = "", *renamed_example = "";
     uint32_t *suffixes_used = calloc(builder->node_count, sizeof *suffixes_used);
     if (!fc_builder_check_alloc(builder, suffixes_used != NULL))
         return;
@@ -76,27 +79,27 @@ static void name_sites(struct fc_builder *builder, struct fc_hash_map *names)
         else
             snprintf(sites[i].name, sizeof sites[i].name, "n%u", i + 1);
         if (label && strcmp(label, sites[i].name) != 0 && changed++ == 0)
-            changed_name = sites[i].name;
+            changed_example = sites[i].name;
         claim_name(builder, names, i);
     }
 
     /* Duplicates are renamed last, so that they cannot take a name that is in the file. */
     for (uint32_t i = 0; i < builder->node_count && builder->err == FC_OK; i++) {
         if (*(const uint32_t *)fc_hash_map_get(names, fc_span_str(sites[i].name)) == i)
-            continue;
+            continue; /* this node is the first with its name */
         rename_site(builder, names, i, suffixes_used);
         if (renamed++ == 0)
-            new_name = sites[i].name;
+            renamed_example = sites[i].name;
     }
     free(suffixes_used);
 
     fc_builder_note(builder, "changed-names", changed,
                     "names cut to %d bytes or cleared of control characters: %" PRIu64
                     ", such as '%s'",
-                    FC_TOPOLOGY_NAME_MAX - 1, changed, changed_name);
+                    FC_TOPOLOGY_NAME_MAX - 1, changed, changed_example);
     fc_builder_note(builder, "duplicate-names", renamed,
                     "nodes renamed because another has the same name: %" PRIu64 ", such as '%s'",
-                    renamed, new_name);
+                    renamed, renamed_example);
 }
 
 static void find_hubs(struct fc_builder *builder, const struct fc_hash_map *names)
@@ -113,13 +116,15 @@ static void find_hubs(struct fc_builder *builder, const struct fc_hash_map *name
 
 /* -- countries -------------------------------------------------------------------------------- */
 
-/* The table of countries has "St. Vincent & Grenadines", not "Saint Vincent and the Grenadines". */
+/* Abbreviates a country's name in the style of the table of countries, and returns its code, or
+ * NULL. The table has "St. Vincent & Grenadines", not "Saint Vincent and the Grenadines". */
 static const char *find_abbreviated(const char *text)
 {
     static const char *const forms[][2] = {
         {"Saint ", "St. "}, {"St ", "St. "}, {" and the ", " & "}, {" and ", " & "}};
     char name[128];
     size_t len = 0;
+    /* Keep space for the longest replacement, which has 4 bytes. */
     while (*text && len + 4 < sizeof name) {
         size_t form = 0, count = sizeof forms / sizeof forms[0];
         while (form < count && !fc_ascii_begins(fc_span_str(text), forms[form][0]))
@@ -149,16 +154,17 @@ static void find_country(const char *text, char code[4])
     const char *found = fc_country_find(fc_span_str(text));
     if (!found)
         found = find_abbreviated(text);
-    if (!found) /* "Myanmar [Burma]" */
+    /* Try without a remark in brackets, as in "Myanmar [Burma]". */
+    if (!found)
         found = fc_country_named(fc_ascii_trim(fc_span(text, strcspn(text, "[("))));
     for (size_t i = 0; !found && i < sizeof others / sizeof others[0]; i++)
         if (strcmp(text, others[i][0]) == 0)
             found = others[i][1];
     if (!found && strlen(text) == 2 && fc_ascii_letter((uint8_t)text[0]) &&
         fc_ascii_letter((uint8_t)text[1]))
-        found = text; /* a private code */
+        found = text; /* accept any two letters, as a user-defined code */
     for (int i = 0; found && i < 2; i++)
-        code[i] = (char)(found[i] & ~0x20);
+        code[i] = (char)(found[i] & ~0x20); /* to upper case */
 }
 
 static void find_countries(struct fc_builder *builder)
@@ -221,7 +227,9 @@ static void place_sites(struct fc_builder *builder)
             example = builder->out->sites[i].name;
     }
 
-    /* One bad node is a typing error; many show that the numbers are not degrees. */
+    /* One node out of range is probably a typing error. If there are several, and they are more
+     * than a tenth, the numbers are not degrees. In a format that is also used for drawings, one is
+     * enough. */
     bool many_outside = outside > 1 && outside * 10 > given;
     if (many_outside || (outside > 0 && builder->maybe_drawing)) {
         fc_builder_note(builder, "invalid-coordinates", given,

@@ -41,7 +41,8 @@ static enum section section_named(struct fc_span name)
     return fc_ascii_eq(name, "LINKS") ? LINKS : OTHER;
 }
 
-/* The first words of a line, without its parentheses. */
+/* Stores up to four words from the start of a line, and returns their number. Parentheses separate
+ * words as spaces do. */
 static size_t split_words(struct fc_span line, struct fc_span words[4])
 {
     size_t count = 0;
@@ -55,6 +56,11 @@ static size_t split_words(struct fc_span line, struct fc_span words[4])
     return count;
 }
 
+/* Reads one line of a section. The lines that are used look like this:
+ *
+ * META: unit = MBITPERSEC
+ * NODES: name ( longitude latitude ), or just the name
+ * LINKS: name ( source target ) capacity ... */
 static void read_entry(struct fc_builder *builder, enum section section,
                        const struct fc_span *words, size_t count)
 {
@@ -114,8 +120,12 @@ struct reader {
     struct fc_builder *builder;
     XML_Parser parser;
     struct fc_buf text; /* the character data since the last tag */
+    /* Whether the parser is inside <node>, <link> and <preInstalledModule>, and whether the file's
+     * coordinates are pixels instead of degrees. */
     bool in_node, in_link, in_installed, pixels;
-    uint32_t node, ends[2], edge; /* FC_TOPOLOGY_NONE: not read yet */
+    /* The builder's indexes for the current node, and for the current link's ends and edge. The
+     * link's are FC_TOPOLOGY_NONE until they have been read. */
+    uint32_t node, ends[2], edge;
 };
 
 static const char *xml_attribute(const char **attributes, const char *name)
@@ -154,6 +164,7 @@ static void on_end_in_link(struct reader *reader, const char *name, struct fc_sp
         reader->ends[0] = fc_builder_find_or_add_node(builder, text);
     else if (strcmp(name, "target") == 0)
         reader->ends[1] = fc_builder_find_or_add_node(builder, text);
+    /* Add the edge as soon as both its ends are known. */
     if (reader->edge == FC_TOPOLOGY_NONE && reader->ends[0] != FC_TOPOLOGY_NONE &&
         reader->ends[1] != FC_TOPOLOGY_NONE)
         reader->edge = fc_builder_add_edge(builder, reader->ends[0], reader->ends[1]);

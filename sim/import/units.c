@@ -1,4 +1,10 @@
-/* Chooses the attribute that holds the latencies, and converts all measures to base units. */
+/* Chooses the attribute that holds the latencies, and converts the measures of all edges to their
+ * base units: latency to microseconds, bandwidth to bits per second, and length to metres. A unit
+ * is represented by its size in base units, so a millisecond is 1e3. 0 means that the unit is
+ * unknown.
+ *
+ * A value that carried its own unit, such as "10 ms", was converted when it was read. For plain
+ * numbers, one unit is determined here for each attribute. */
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -6,11 +12,11 @@
 
 #include "sim/import/builder.h"
 
-/* The values of one attribute that have no unit of their own. */
+/* Statistics over an attribute's plain numbers, from which their unit is guessed. */
 struct unitless_stats {
     uint64_t count;
     double min, max;
-    bool fractional;
+    bool fractional; /* some value is not a whole number */
 };
 
 /* Writes the names of the attributes that have values as "a, b, ...", and returns how many there
@@ -30,6 +36,7 @@ static uint64_t list_attributes(const struct fc_builder *builder, enum fc_graph_
         count++;
         if (full)
             continue;
+        /* The 8 bytes cover the ", " before this name, a later ", ...", and the NUL. */
         full = len + strlen(attribute->name) + 8 >= size;
         len += (size_t)snprintf(out + len, size - len, "%s%s", len ? ", " : "",
                                 full ? "..." : attribute->name);
@@ -52,7 +59,8 @@ static void check_choice(struct fc_builder *builder, enum fc_role role)
                     choice, count ? names : "none");
 }
 
-/* Latencies come from one attribute only: an edge without a `delay` must not use its `weight`. */
+/* Keeps only the latencies that come from the attribute with the best (lowest) rank. Attributes
+ * must not be mixed: an edge without a `delay` must not fall back on its `weight`. */
 static void choose_latency(struct fc_builder *builder)
 {
     size_t best = SIZE_MAX;
@@ -91,6 +99,8 @@ static void apply_speed_prefix(const struct fc_builder *builder, struct fc_raw_e
     edge->converted |= 1 << FC_ROLE_BANDWIDTH;
 }
 
+/* Applies the speed prefixes, and then collects statistics on the values that still lack a unit.
+ * `all_stats` is indexed by attribute. */
 static void collect_unitless_stats(struct fc_builder *builder, struct unitless_stats *all_stats)
 {
     for (size_t i = 0; i < builder->edge_count; i++) {
@@ -175,6 +185,7 @@ static void convert(struct fc_builder *builder, struct fc_raw_edge *edge, enum f
     if (edge->value[role] >= 0 && edge->value[role] <= max[role])
         return;
     edge->value[role] = NAN;
+    /* A loop's latency does not matter, because loops are removed. */
     if (role == FC_ROLE_LATENCY && edge->from != edge->to)
         fc_builder_fail(builder, FC_E_FORMAT,
                         "the edge between '%.30s' and '%.30s': %g in %.30s is not a latency from 0 "

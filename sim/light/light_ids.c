@@ -1,4 +1,6 @@
-/* Reversible mappings between the keys, ids and numbers of light nodes and their deltas. */
+/* Light nodes are simulated nodes without a store or cryptography, and identify nodes, feeds and
+ * deltas by number. The real view and broadcast modules that they run expect keys and hashes. This
+ * file converts between the two. */
 #include "sim/light/internal.h"
 
 /* A key or id is the number plus 1, times an odd factor, which scrambles the order. Multiplying by

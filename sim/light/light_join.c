@@ -16,6 +16,7 @@ enum fc_err fc_light_allow_joining(struct fc_light *light, const struct fc_light
     if (!join)
         return FC_E_NOMEM;
     join->config = *joining;
+    /* Every node starts as an established member. fc_light_bootstrap resets the newcomers. */
     for (uint32_t i = 0; i < light->config.nodes; i++)
         join->members[i].knowledge =
             FC_KNOWS_COLLUDERS | FC_KNOWS_REGISTRY | (joining->has_heads ? FC_KNOWS_HEAD : 0);
@@ -55,6 +56,7 @@ uint32_t fc_light_registry_count(const struct fc_light_node *node)
     return knowledge & FC_KNOWS_COLLUDERS ? node->light->join->config.colluder_count : 0;
 }
 
+/* Returns the number of the node at position `index` in the registry as `node` sees it. */
 uint32_t fc_light_registry_at(const struct fc_light_node *node, uint32_t index)
 {
     if (fc_light_knowledge(node->light, fc_light_index(node)) & FC_KNOWS_REGISTRY)
@@ -68,6 +70,7 @@ bool fc_light_registry_has(const struct fc_light_node *node, uint32_t other)
     if (fc_light_knowledge(node->light, fc_light_index(node)) & FC_KNOWS_REGISTRY)
         return other < count;
     const uint32_t *colluders = node->light->join->config.colluders;
+    /* A binary search; the macro declares `i`. */
     size_t at = fc_lower_bound(i, count, colluders[i] < other);
     return at < count && colluders[at] == other;
 }

@@ -1,7 +1,13 @@
-/* Light nodes that join with a bootstrap list. A newcomer knows only that list. When a link opens,
- * and whenever a node learns more, it tells its peers what they do not know yet. This message
- * stands for the registry and the heads that full nodes exchange; their size is not modelled. Like
- * a full node, a newcomer accepts connections only from nodes that it knows. */
+/* Lets light nodes (see light.h) join a running federation, in order to simulate attacks on
+ * newcomers.
+ *
+ * A newcomer starts with only a bootstrap list of peers. From them it must learn the registry,
+ * which is the set of all nodes' records, and the current heads. Colluders are dishonest nodes that
+ * may reveal only each other's records, and so cut the newcomer off from the honest nodes.
+ *
+ * What a node has learnt is reduced to three bits, its "knowledge". When a link opens, and whenever
+ * a node learns more, it sends its peers the bits that they lack. The size of the real records is
+ * not modelled. Like a full node, a newcomer accepts connections only from nodes that it knows. */
 #ifndef FC_SIM_LIGHT_JOIN_H
 #define FC_SIM_LIGHT_JOIN_H
 
@@ -9,20 +15,22 @@
 
 /* What a node knows, as a bit mask. */
 enum fc_light_knowledge {
-    FC_KNOWS_COLLUDERS = 1 << 0, /* their registry records */
-    FC_KNOWS_REGISTRY = 1 << 1,  /* all records */
+    FC_KNOWS_COLLUDERS = 1 << 0, /* the colluders' records in the registry */
+    FC_KNOWS_REGISTRY = 1 << 1,  /* the whole registry */
     FC_KNOWS_HEAD = 1 << 2,      /* a current head of an honest feed */
 };
 
 struct fc_light_joining {
-    uint32_t members;          /* nodes in the registry at first; others enter it as they start */
-    bool has_heads;            /* the first members begin with honest heads */
-    const uint32_t *colluders; /* ascending; borrowed */
+    /* The number of nodes that are in the registry from the start. Others enter it as they
+     * start. */
+    uint32_t members;
+    bool has_heads;            /* nodes other than newcomers start with FC_KNOWS_HEAD */
+    const uint32_t *colluders; /* node numbers in ascending order; borrowed */
     uint32_t colluder_count;
     void *ctx;
-    /* The part of its knowledge that a node reveals to a peer. */
+    /* Returns the bits of `knowledge` that node `from` is willing to reveal to node `to`. */
     unsigned (*reveals)(void *ctx, uint32_t from, uint32_t to, unsigned knowledge);
-    void (*got_head)(void *ctx, uint32_t node); /* called at the node's first honest head */
+    void (*got_head)(void *ctx, uint32_t node); /* the node has gained FC_KNOWS_HEAD */
 };
 
 /* Call once, before any node starts. Copies `joining`. May fail with FC_E_NOMEM. */

@@ -1,6 +1,7 @@
 #include "sim/light/light_packet.h"
 
-/* Returns the handle of the link in use, or 0 if there is none. */
+/* Returns the handle of the link on which the node sends to this peer, or 0 if there is none. Two
+ * nodes that dial each other at once have two links for a while. */
 static uint32_t link_to(const struct fc_light_node *node, uint32_t peer_node)
 {
     const struct fc_light_peer *peer = fc_light_peer_find(node, peer_node);

@@ -18,6 +18,7 @@ void fc_light_tell(struct fc_light_node *node, uint32_t peer)
         fc_light_send_knowledge(node, peer, new_knowledge);
 }
 
+/* Adds to the knowledge of node `index`, and passes what is new on to its peers. */
 void fc_light_learn(struct fc_light *light, uint32_t index, unsigned knowledge)
 {
     struct fc_light_node *node = &light->nodes[index];
@@ -30,6 +31,7 @@ void fc_light_learn(struct fc_light *light, uint32_t index, unsigned knowledge)
         join->config.got_head(join->config.ctx, index);
     for (uint32_t i = 0; i < node->peer_count; i++)
         fc_light_tell(node, node->peers[i].node);
+    /* The node knows of more nodes now, so its view may choose new peers. */
     if (new_knowledge & (FC_KNOWS_COLLUDERS | FC_KNOWS_REGISTRY))
         fc_light_protocol(node)->view->on_membership(fc_light_view(node), fc_light_now_us(node));
 }

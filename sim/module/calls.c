@@ -81,7 +81,8 @@ static uint64_t call_random(struct fedcat_node *public, uint64_t below)
     return node->spread.random(node->spread.ctx, below);
 }
 
-/* Of timers that are due together, the one that was set first fires first. */
+/* Inserts a timer into the array, which is sorted with the earliest last. Of timers that are due
+ * together, the one that was set first fires first. */
 static void add_timer(struct fc_module_node *node, struct fc_module_timer timer)
 {
     if (!fc_list_room(node->timers, node->timer_count, node->timer_cap))
@@ -103,6 +104,8 @@ static void call_timer(struct fedcat_node *public, uint64_t delay_us, uint64_t t
         add_timer(node, (struct fc_module_timer){node->now_us + delay_us, tag, FEDCAT_NONE});
 }
 
+/* Returns the hop count to send with a message: one more than it arrived with, up to a limit.
+ * `hops` is indexed by the low byte of the message's number. */
 static uint32_t next_hop_count(const struct fc_module_node *node, uint32_t message)
 {
     uint32_t hops = node->hops[(uint8_t)message];
@@ -118,6 +121,7 @@ static bool send_on_full_node(struct fc_module_node *node, uint32_t peer,
         packet->message == (uint32_t)node->arrival->index)
         return node->spread.push(node->spread.ctx, &key, node->arrival,
                                  next_hop_count(node, packet->message));
+    /* always fails */
     return require_light_node(node, "sending other than by fedcat_forward within on_message");
 }
 
@@ -157,6 +161,8 @@ static bool call_send(struct fedcat_node *public, uint32_t peer, const struct fe
         return false;
 
     bool whole = packet->kind == FEDCAT_WHOLE;
+    /* A whole message is sent as an ordinary delta, so the header's `kind` does not matter for
+     * it. */
     const struct fc_queued_packet queued = {
         .header = {.kind = packet->kind == FEDCAT_PART ? FC_LIGHT_SAYS_PART : FC_LIGHT_SAYS_CONTROL,
                    .protocol = node->host->protocol_hash,
@@ -194,6 +200,7 @@ static void call_deliver(struct fedcat_node *public, uint32_t message, uint32_t 
     if (!require_published(node, "fedcat_deliver", message) ||
         fc_light_holds(node->light, message) || !require_valid_peer(node, "fedcat_deliver", from))
         return;
+    /* A timer that has a sender is a pending delivery, and its tag is the message. */
     for (uint32_t i = 0; i < node->timer_count; i++)
         if (node->timers[i].from != FEDCAT_NONE && node->timers[i].tag == message)
             return; /* its delivery is pending already */
@@ -227,6 +234,7 @@ static uint64_t call_round_trip_us(struct fedcat_node *public, uint32_t peer)
     return node->spread.round_trip_us(node->spread.ctx, &key);
 }
 
+/* Adds to one of the module's own counters, once the run's measurement period has begun. */
 static void call_count(struct fedcat_node *public, uint32_t counter, uint64_t amount)
 {
     struct fc_module_node *node = node_of(public);
