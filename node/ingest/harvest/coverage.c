@@ -22,14 +22,16 @@
 
 /* How often unchanged pages are read again to confirm an absence. More would only give the same
  * result again. */
-enum { REREADS = 3 };
+enum { REREADS_MAX = 3 };
 
-/* Counts the delivered records where the harvester reports none, for comparison with the `total`
- * that Hydra paging announces. Hydra does not say what its total counts. Most portals count
- * datasets, some everything that the catalogue lists, and fedcat its catalogue records. A dataset
- * on two pages counts once. Returns the total if one of these matches it, else the number of
- * datasets. */
-static uint64_t count_in_graph(const struct fc_rdf *rdf, uint64_t total)
+/* Estimates the number of delivered records from the graph, for a harvester that does not list them
+ * in the inventory. `total` is the number that the pages announce with hydra:totalItems.
+ *
+ * Hydra does not say what that total counts. Most portals count datasets, some count everything
+ * that the catalogue lists, and fedcat counts its catalogue records. So all three are counted here,
+ * and a dataset on two pages counts once. Returns `total` if any count matches it, and otherwise
+ * the number of datasets. */
+static uint64_t count_records_in_graph(const struct fc_rdf *rdf, uint64_t total)
 {
     size_t count;
     uint64_t datasets = 0, listed = 0, records = 0;
@@ -56,7 +58,8 @@ static uint64_t count_in_graph(const struct fc_rdf *rdf, uint64_t total)
     return (listed == total && !several_catalogues) || records == total ? total : datasets;
 }
 
-/* Whether a page that was only guessed has failed, which need not mean that the list has ended. */
+/* Some harvesters guess that a full page is followed by another, and mark that request as optional.
+ * Returns whether such a request has failed. The failure need not mean that the list has ended. */
 static bool has_lost_guessed_page(const struct fc_download *download)
 {
     for (size_t i = 0; i < download->crawl.count && download->harvester->missing_page_impact; i++)
@@ -80,8 +83,10 @@ static void assess_coverage(struct fc_coverage *coverage, const struct fc_harves
     uint64_t total = inventory->has_total ? inventory->total_max : catalogue->pages.total;
     uint64_t delivered = fc_harvest_state_count_listed(inventory);
     if (delivered == 0 && total > 0)
-        delivered = count_in_graph(catalogue->rdf, total);
+        delivered = count_records_in_graph(catalogue->rdf, total);
     coverage->has_total = inventory->has_total || total > 0;
+    /* The crawl failed to get a page, or the pages refer to others that were not read, or a JSON-LD
+     * context or a file in an archive was unreadable. */
     coverage->partial =
         download->crawl.missing[0] || catalogue->pages.part || fc_catalogue_has_gaps(catalogue);
 
@@ -109,8 +114,9 @@ static void assess_coverage(struct fc_coverage *coverage, const struct fc_harves
         (void)snprintf(doubt, size, "the source no longer announces its total");
 }
 
-/* Converted values are signed into the entries, so after an upgrade the whole source is read once,
- * even if it is unchanged. Any release may have corrected a mapping. */
+/* Returns a number that identifies how this program converts records: a hash of its code lists and
+ * its release. Converted values are signed into the entries, and any release may have corrected a
+ * mapping. So when the number changes, the whole source is read once, even if it is unchanged. */
 static uint64_t mapping_version(void)
 {
     return fc_fnv(fc_codes_version(), fc_span_str(FEDCAT_VERSION));
@@ -149,7 +155,9 @@ static bool do_changes_suffice(const struct fc_coverage *coverage,
     return inventory->reports_deletions;
 }
 
-/* Leaves `coverage->changes_only` false if a complete harvest must follow. */
+/* Tries a harvest of changes. If the server rejects the request, or the changes do not suffice, it
+ * resets `download` and clears `coverage->changes_only`. The caller must then run a complete
+ * harvest. */
 static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harvest_state *state,
                                     struct fc_download *download, struct fc_error *error)
 {
@@ -184,7 +192,7 @@ static bool awaits_confirmation(const struct fc_harvest_state *state)
 {
     for (size_t i = 0; i < state->absences.count; i++)
         if (!state->absences.list[i].proven)
-            return state->rereads < REREADS;
+            return state->rereads < REREADS_MAX;
     return false;
 }
 
@@ -201,7 +209,10 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest
 
     download->reread =
         download->reread || awaits_confirmation(state) || state->mapping != mapping_version();
-    /* Lets the download detect that the pages are the same as last time. */
+    /* Pass on the hash of the last harvest's pages, so that the download can skip the conversion if
+     * it gets the same pages (`download->repeated`). That requires a last harvest that was complete
+     * and left no entry absent. Its `feed_digest` is 0 if it cannot be repeated for another
+     * reason. */
     if (state->feed_digest && !download->reread && state->complete_ms > 0 &&
         state->absences.count == 0)
         download->known_digest = state->pages_digest;
@@ -220,7 +231,8 @@ void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_s
     if (!coverage->changes_only) {
         /* A partial harvest may have missed the total, so it does not clear this flag. */
         state->had_total = coverage->has_total || (state->had_total && coverage->partial);
-        /* A time of 0 makes the next harvest a complete one too. */
+        /* A time of 0 makes the next harvest a complete one too. That is needed if records may have
+         * been skipped, or if the server cannot list changes (`complete_only`). */
         state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
         state->since_ms = 0;
         if (!coverage->partial)

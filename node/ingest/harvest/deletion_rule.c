@@ -27,17 +27,25 @@ enum {
     /* The number needed if the record's address does not respond. Some servers fail at the address
      * of every deleted record. */
     ABSENCES_UNANSWERED = 4,
+    /* A probe is a request to a missing record's own address. Probing stops after this many have
+     * failed to show that the record is gone. */
     PROBES_PER_ENTRY = 3,
-    /* Special values of an absence's `probes` counter. WAS_LIVE means that the source served the
-     * record when it was last asked; a single different response may be a maintenance page.
-     * REPLACED means that the record now has another key, so it is not requested. */
-    WAS_LIVE = UINT8_MAX - 1,
-    REPLACED = UINT8_MAX,
+    /* Special values of an absence's `probes` counter. Both are above PROBES_PER_ENTRY, so they
+     * also stop the probing.
+     *
+     * PROBES_WAS_LIVE means that the source served the record when it was last asked. A single
+     * different response may then be just a maintenance page. PROBES_REPLACED means that the record
+     * now has another key, so it is not requested. */
+    PROBES_WAS_LIVE = UINT8_MAX - 1,
+    PROBES_REPLACED = UINT8_MAX,
 };
 
 /* The state of one application of the rule. */
 struct pass {
     const struct fc_deletion_rule *rule;
+    /* The entries' keys, divided by what the source says about their records: `live` ones exist,
+     * `deleted` ones were reported as deleted, and `replaced` are the earlier keys of records that
+     * were delivered again. */
     struct fc_harvest_state_keys keys;
     struct fc_harvest_keys suspects; /* sorted: entries that may be missing */
     struct fc_harvest_names missing; /* those of them that are in the feed */
@@ -53,13 +61,14 @@ static bool has_read_all_pages(const struct fc_coverage *coverage)
     return !coverage->changes_only && !coverage->partial;
 }
 
-static bool is_complete(const struct fc_coverage *coverage)
+static bool has_read_all_records(const struct fc_coverage *coverage)
 {
     return has_read_all_pages(coverage) && !coverage->doubt[0];
 }
 
 /* -- which entries are missing ----------------------------------------------------------------- */
 
+/* Makes the key a suspect, unless it belongs to a record that is known to exist. */
 static enum fc_err add_suspect(struct pass *pass, const struct fc_hash *key)
 {
     if (fc_harvest_keys_have(&pass->keys.live, key))
@@ -75,9 +84,10 @@ static enum fc_err add_suspects(struct pass *pass, const struct fc_harvest_keys 
     return err;
 }
 
-/* If all pages were read, every undelivered entry is a suspect. Otherwise that means nothing, and
- * the suspects are the reported deletions, the earlier keys of changed records, and the earlier
- * absences. */
+/* Updates the state's list of records, and collects the suspects. If all pages were read, every
+ * undelivered entry is a suspect. After a partial harvest or a harvest of changes, many existing
+ * entries are undelivered. The suspects are then only the reported deletions, the earlier keys of
+ * changed records, and the earlier absences. */
 static enum fc_err find_suspects(struct pass *pass)
 {
     const struct fc_deletion_rule *rule = pass->rule;
@@ -95,6 +105,7 @@ static enum fc_err find_suspects(struct pass *pass)
     return err;
 }
 
+/* Whether the downloaded catalogue has an entry with this key. */
 static bool was_delivered(const struct fc_download *download, const char *key)
 {
     const struct fc_rdf *rdf = download->catalogue.rdf;
@@ -118,6 +129,8 @@ static enum fc_err collect_missing(void *ctx, const struct fc_message_entry *mes
     if (!fc_harvest_keys_have(&pass->suspects, &hash))
         return FC_OK;
 
+    /* The key is added first because was_delivered needs the NUL-terminated copy. It is removed
+     * again if the entry was delivered after all. */
     if (!fc_list_room(absences->list, absences->count, absences->cap) ||
         fc_harvest_names_add(missing, key) != FC_OK)
         return FC_E_NOMEM;
@@ -151,7 +164,7 @@ static void assess_skipped(struct pass *pass)
     uint64_t skipped = rule->download->catalogue.inventory.unidentified;
     uint64_t *baseline = &rule->state->unidentified;
     pass->may_be_skipped = skipped > *baseline || skipped >= pass->absences.count;
-    if (is_complete(rule->coverage) && (pass->absences.count == 0 || skipped < *baseline))
+    if (has_read_all_records(rule->coverage) && (pass->absences.count == 0 || skipped < *baseline))
         *baseline = skipped;
 }
 
@@ -171,8 +184,8 @@ static void update_proofs(struct pass *pass)
     for (size_t i = 0; i < absences->count; i++) {
         struct fc_absence *absence = &absences->list[i];
         if (fc_harvest_keys_have(&pass->keys.replaced, &absence->key))
-            absence->probes = REPLACED;
-        if (is_complete(rule->coverage) && !pass->may_be_skipped && !absence->proven) {
+            absence->probes = PROBES_REPLACED;
+        if (has_read_all_records(rule->coverage) && !pass->may_be_skipped && !absence->proven) {
             absence->harvests++;
             if (absence->harvests >= needed)
                 absence->proven = FC_PROOF_ABSENT;
@@ -202,20 +215,21 @@ static enum fc_err collect_control(void *ctx, const struct fc_message_entry *mes
 
 /* Withdraws the proof by absence from records that their own address still serves, because a list
  * can have gaps that its total does not show. */
-static void spare_live(struct pass *pass)
+static void spare_live_records(struct pass *pass)
 {
     for (size_t i = 0; i < pass->absences.count; i++) {
         struct fc_absence *absence = &pass->absences.list[i];
-        if (absence->proven != FC_PROOF_ABSENT || absence->probes == REPLACED)
+        if (absence->proven != FC_PROOF_ABSENT || absence->probes == PROBES_REPLACED)
             continue;
         enum fc_liveness liveness = fc_probes_ask_live(pass->probes, pass->missing.list[i]);
         if (liveness == FC_LIVENESS_LIVE) {
             /* The record exists, so its absence must be confirmed again. */
-            *absence = (struct fc_absence){.key = absence->key, .harvests = 1, .probes = WAS_LIVE};
+            *absence =
+                (struct fc_absence){.key = absence->key, .harvests = 1, .probes = PROBES_WAS_LIVE};
             pass->live++;
         } else if (liveness == FC_LIVENESS_UNANSWERED && absence->harvests < ABSENCES_UNANSWERED) {
             absence->proven = FC_PROOF_NONE;
-        } else if (absence->probes == WAS_LIVE) {
+        } else if (absence->probes == PROBES_WAS_LIVE) {
             /* It was served last time, so wait for a second response that does not serve it. */
             absence->proven = FC_PROOF_NONE;
             absence->probes = 0;
@@ -244,13 +258,14 @@ static enum fc_err probe_missing(struct pass *pass)
     if (err == FC_OK)
         err = fc_probes_run(pass->probes);
     if (err == FC_OK)
-        spare_live(pass);
+        spare_live_records(pass);
     return err;
 }
 
 /* -- deleting ---------------------------------------------------------------------------------- */
 
-/* Divides the missing entries; those that stay become the harvest state's absences. */
+/* Divides the missing entries. Those to delete go to `gone`, and their hashes to `gone_keys`. The
+ * others go to `kept`, and their absences replace those in the harvest state. */
 static enum fc_err partition_missing(struct pass *pass, bool may_delete,
                                      struct fc_harvest_names *gone,
                                      struct fc_harvest_keys *gone_keys,
@@ -258,6 +273,7 @@ static enum fc_err partition_missing(struct pass *pass, bool may_delete,
 {
     struct fc_absences *absences = &pass->absences;
     enum fc_err err = FC_OK;
+    /* The list of absences is compacted in place. Until then, item i belongs to missing entry i. */
     absences->count = 0;
     for (size_t i = 0; i < pass->missing.count && err == FC_OK; i++) {
         bool is_deleted = may_delete && absences->list[i].proven;
@@ -315,6 +331,7 @@ static void set_reason(const struct pass *pass, struct fc_deletion_result *resul
     (void)snprintf(result->reason, sizeof result->reason, "%s", reason);
 }
 
+/* Whether the missing entries are few enough to be deleted in one harvest. */
 static bool is_within_limit(const struct pass *pass)
 {
     struct fc_harvest limit = *pass->rule->harvest;

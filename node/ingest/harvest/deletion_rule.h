@@ -23,17 +23,19 @@
 #include "node/ingest/import/import.h"
 #include "node/state/sources/missing_entries.h"
 
+/* The inputs to the rule, all borrowed. */
 struct fc_deletion_rule {
-    /* The import that has just run. Deleted keys are removed from its `now`, the source's new key
-     * list. */
+    /* The import that has just published the delivered records. The rule removes the keys that it
+     * deletes from `harvest->now`, which is the source's new key list. */
     const struct fc_harvest *harvest;
     const struct fc_download *download;
     const struct fc_coverage *coverage;
-    struct fc_harvest_state *state; /* is updated, but not written */
+    /* The evidence from earlier harvests. The rule updates it, and the caller saves it. */
+    struct fc_harvest_state *state;
 };
 
-struct fc_deletion_result { /* all zero is empty */
-    uint64_t deleted;
+struct fc_deletion_result {            /* all zero is empty */
+    uint64_t deleted;                  /* the number of entries deleted */
     struct fc_harvest_names kept;      /* missing, but not deleted */
     bool too_many;                     /* the limit prevented the deletions */
     char reason[FC_SOURCE_TEXT_BYTES]; /* why entries were kept */

@@ -33,25 +33,27 @@ enum {
     TIMEOUT_MS = 10 * 60 * 1000,
     STALL_MS = 60 * 1000,
     BYTES_MAX = 16 * 1024 * 1024, /* enough to identify the format */
-    UNANSWERED_PROBES = 3,        /* requests in a row without a response that end the search */
+    UNANSWERED_PROBES_MAX = 3,    /* requests in a row without a response that end the search */
 };
 
 struct search {
     struct fc_discovery *discovery;
-    char *start_url; /* the complete URL */
+    char *start_url; /* the given URL, with "https://" added if it had no scheme */
     struct fc_fetch *fetch;
-    struct fc_fetch_head *head;
-    struct fc_buf body;
-    unsigned status;                      /* of the last response, or 0 if there was none */
-    unsigned unanswered;                  /* requests in a row without a response */
-    char wider_url[FC_FETCH_URL_BYTES];   /* a linked catalogue that covers more than the page */
-    const struct fc_harvester *embedded;  /* reads the data in the last web page; NULL: none */
+    struct fc_fetch_head *head;         /* the headers and final URL of the last response */
+    struct fc_buf body;                 /* of the last response */
+    unsigned status;                    /* of the last response, or 0 if there was none */
+    unsigned unanswered;                /* requests in a row without a response */
+    char wider_url[FC_FETCH_URL_BYTES]; /* a linked catalogue that covers more than the page */
+    /* The harvester that can read the data embedded in the last web page, or NULL. */
+    const struct fc_harvester *embedded_harvester;
     bool saw_login;                       /* a probed URL demanded a credential */
     char refused_url[FC_FETCH_URL_BYTES]; /* the first URL to which access was denied */
     const char *refusal;                  /* how the last response denied access; else NULL */
     bool denied; /* the catalogue itself denied access, so the search stops */
 };
 
+/* Copies the address into the buffer `ctx`, unless that already holds one. */
 static void store_if_first(void *ctx, const char *address)
 {
     char *first = ctx;
@@ -93,8 +95,9 @@ static enum fc_err check_access(struct search *search, const struct fc_source_pa
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* Checks for a catalogue at a URL. Returns FC_E_MISSING if something else is there, and leaves it
- * in `search->body`. */
+/* Requests a URL. If a catalogue is there, sets `discovery->harvester` and returns FC_OK. Returns
+ * FC_E_MISSING if something else is there, such as a web page, and leaves it in `search->body`.
+ * Returns FC_E_AGAIN if the server failed, and FC_E_DENIED if the catalogue refuses access. */
 static enum fc_err probe_url(struct search *search, const char *url)
 {
     struct fc_discovery *discovery = search->discovery;
@@ -114,6 +117,8 @@ static enum fc_err probe_url(struct search *search, const char *url)
 
     search->status = status;
     search->unanswered = status == 0 ? search->unanswered + 1 : 0;
+    /* Note whether the response is a bot protection's challenge page, or has a status that denies
+     * access. Each function returns an explanation, or NULL. */
     search->refusal = fc_cause_bot_check(page.body);
     if (!search->refusal)
         search->refusal = fc_credential_explain_refusal(discovery->credential, status);
@@ -135,8 +140,9 @@ static enum fc_err probe_url(struct search *search, const char *url)
     }
 
     discovery->harvester = fc_harvester_of(&page);
-    if (fc_media_is_html("", page.body)) { /* the last choice: it may show only a few datasets */
-        search->embedded = discovery->harvester;
+    /* A web page may embed only a few of the datasets, so it is kept as the last resort. */
+    if (fc_media_is_html("", page.body)) {
+        search->embedded_harvester = discovery->harvester;
         return FC_E_MISSING;
     }
     if (!discovery->harvester)
@@ -148,7 +154,7 @@ static enum fc_err probe_url(struct search *search, const char *url)
 
 static bool may_continue(const struct search *search)
 {
-    return !search->denied && search->unanswered < UNANSWERED_PROBES;
+    return !search->denied && search->unanswered < UNANSWERED_PROBES_MAX;
 }
 
 /* Adds a conventional path that is only a query, such as "?verb=Identify", to a service's own
@@ -160,19 +166,21 @@ static bool add_query(const char *url, const char *path, char out[FC_FETCH_URL_B
                     memchr(url, '?', len) ? '&' : '?', path + 1) < FC_FETCH_URL_BYTES;
 }
 
-/* Tries the catalogues that portal software has for a page with such an address. */
-static bool probe_portal_urls(struct search *search, bool exists)
+/* Tries the URLs that known portal software would use for the given page's datasets. `page_exists`
+ * says whether that page answered with status 200. */
+static bool probe_portal_urls(struct search *search, bool page_exists)
 {
     char *found = search->discovery->found_url;
     size_t cursor = 0;
     while (may_continue(search) &&
-           fc_portal_address_next(search->start_url, exists, &cursor, found))
+           fc_portal_address_next(search->start_url, page_exists, &cursor, found))
         if (probe_url(search, found) == FC_OK)
             return true;
     return false;
 }
 
-/* Probes each conventional path in all folders before the next, so that the best endpoint wins. */
+/* Tries the conventional paths in `front->folders`, the base URLs that lie within the given URL.
+ * Each path is tried in all folders before the next path, so that the best endpoint wins. */
 static bool probe_conventional_paths(struct search *search, const struct fc_front_page *front)
 {
     char *found = search->discovery->found_url;
@@ -195,8 +203,9 @@ static bool probe_conventional_paths(struct search *search, const struct fc_fron
     return false;
 }
 
-/* A connector is often given by the endpoint of one protocol version, with the version document in
- * a folder above. That document counts only if it lists this very endpoint. */
+/* A dataspace connector lists its endpoints, one per protocol version, in a version document. Users
+ * often give one of those endpoints, so this looks for the document in each parent folder of the
+ * URL, the nearest first. A document counts only if it lists this very endpoint. */
 static bool probe_above_endpoint(struct search *search)
 {
     const char *url = search->start_url;
@@ -222,7 +231,9 @@ static bool probe_above_endpoint(struct search *search)
     return false;
 }
 
-/* Whether the front page of the page's host links to the same catalogue. */
+/* Fetches the front page of the host of `page`, and returns whether it also links to the catalogue
+ * `link`. A front page that redirects to `page` does not count. FC_E_MISSING is the normal result
+ * of probing a web page. */
 static bool is_site_wide(struct search *search, const char *page, const char *link)
 {
     char root_url[FC_FETCH_URL_BYTES], other[FC_FETCH_URL_BYTES];
@@ -234,7 +245,9 @@ static bool is_site_wide(struct search *search, const char *page, const char *li
            strcmp(other, link) == 0;
 }
 
-/* Follows the catalogue link of the page in `body`, unless it covers more than that page. */
+/* Tries the catalogue that the web page in `search->body` links to. `page` is that page's URL. A
+ * catalogue that covers more than the page, such as the whole portal's on the page of one dataset,
+ * is not tried. It is only kept for the error message. */
 static bool probe_page_link(struct search *search, const struct fc_front_page *front,
                             const char *page)
 {
@@ -290,33 +303,35 @@ static void explain_missing(struct search *search, const struct fc_front_page *f
             front->is_root ? "" : ", or the portal's front page if you want all of its datasets");
 }
 
-/* Tries the link in the page, then the conventional paths below the URL. */
+/* Runs steps 2 to 6, after the given URL has turned out not to be a catalogue. */
 static enum fc_err probe_alternatives(struct search *search)
 {
     char page[FC_FETCH_URL_BYTES];
     struct fc_front_page front;
     unsigned status = search->status;
-    const struct fc_harvester *embedded = search->embedded;
+    const struct fc_harvester *embedded_harvester = search->embedded_harvester;
     snprintf(page, sizeof page, "%s", search->head->url[0] ? search->head->url : search->start_url);
+    /* Work out the scope of the search: whether the URL is its host's front page (`is_root`), and
+     * whether it redirects to an unrelated page (`redirected_away`). */
     fc_front_page_read(search->start_url, page, status == 200, &front);
 
-    bool exists = status == 200;
-    if (exists && probe_page_link(search, &front, page))
+    bool page_exists = status == 200;
+    if (page_exists && probe_page_link(search, &front, page))
         return FC_OK;
-    if (!front.redirected_away && probe_portal_urls(search, exists))
+    if (!front.redirected_away && probe_portal_urls(search, page_exists))
         return FC_OK;
     if (probe_conventional_paths(search, &front))
         return FC_OK;
-    if (!exists && probe_above_endpoint(search))
+    if (!page_exists && probe_above_endpoint(search))
         return FC_OK;
 
-    if (embedded && !front.redirected_away && !search->denied) {
-        search->discovery->harvester = embedded;
+    if (embedded_harvester && !front.redirected_away && !search->denied) {
+        search->discovery->harvester = embedded_harvester;
         snprintf(search->discovery->found_url, sizeof search->discovery->found_url, "%s",
                  search->start_url);
         return FC_OK;
     }
-    if (search->unanswered >= UNANSWERED_PROBES)
+    if (search->unanswered >= UNANSWERED_PROBES_MAX)
         return FC_E_AGAIN;
     explain_missing(search, &front, page, status);
     return FC_E_MISSING;

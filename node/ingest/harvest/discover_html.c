@@ -30,7 +30,8 @@ static struct fc_span read_value(struct fc_span tag, size_t *at)
     return fc_span(tag.data + start, end - start);
 }
 
-/* The value of an attribute; `tag` spans exactly one tag. */
+/* Returns the value of an attribute, or an empty span. `tag` is the text between the tag's name and
+ * its closing '>'. */
 static struct fc_span attribute_value(struct fc_span tag, const char *name)
 {
     size_t len = strlen(name), at = 0;
@@ -54,6 +55,7 @@ static struct fc_span attribute_value(struct fc_span tag, const char *name)
     return fc_span(NULL, 0);
 }
 
+/* Whether the tag has rel="alternate", and a type that names a supported RDF syntax. */
 static bool is_catalogue_link(struct fc_span tag)
 {
     char type[64] = "";

@@ -26,6 +26,8 @@ static size_t position_of(const char *name)
     return i;
 }
 
+/* Returns the path's own rank if it has one, or else its harvester's, or else the default rank. An
+ * empty path is not looked up, because "" in `preference` has another meaning. */
 static size_t rank_of(const struct fc_harvester *harvester, const char *path)
 {
     size_t rank = position_of(path[0] ? path : harvester->name);
@@ -51,6 +53,7 @@ static bool is_listed_earlier(const struct fc_harvester *const *harvester, const
 
 const char *fc_discover_path_at(size_t index)
 {
+    /* Enumerate all paths in order of rank, and skip the first `index` of them. */
     for (size_t rank = 0; rank < RANKS; rank++) {
         for (const struct fc_harvester *const *harvester = fc_harvesters; *harvester; harvester++) {
             for (const char *const *path = (*harvester)->discovery_urls; *path; path++) {

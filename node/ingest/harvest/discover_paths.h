@@ -1,4 +1,6 @@
-/* The order in which discovery tries the harvesters' conventional paths. */
+/* Each harvester lists the conventional paths at which portals serve its kind of catalogue, such as
+ * "catalog.ttl". This file gives the order in which they are tried when a user enters only a
+ * portal's address. */
 #ifndef FC_NODE_INGEST_HARVEST_DISCOVER_PATHS_H
 #define FC_NODE_INGEST_HARVEST_DISCOVER_PATHS_H
 

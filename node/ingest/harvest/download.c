@@ -26,34 +26,41 @@ struct crawl_state {
     struct fc_hash_map seen;
 };
 
-struct link_sink { /* collects the links to following pages */
-    bool exact;    /* use the harvester's URLs unchanged */
+struct link_collector { /* collects the links to following pages */
+    bool exact;         /* use the harvester's URLs unchanged */
     struct fc_crawl_page *page;
     const char *from; /* the base URL for relative links */
     enum fc_err err;
 };
 
+/* Adds a link to the crawl's page. fc_page_add_link stores the URL unchanged, whereas fc_links_add
+ * resolves it first. The URL of a single listed document stays unchanged, because it ends in a "#"
+ * that marks it as such. */
 static void add_link(void *ctx, const char *address)
 {
-    struct link_sink *link_sink = ctx;
-    if (link_sink->err != FC_OK)
+    struct link_collector *collector = ctx;
+    if (collector->err != FC_OK)
         return;
-    if (link_sink->exact || fc_listing_is_document(address))
-        link_sink->err = fc_page_add_link(link_sink->page, address);
+    if (collector->exact || fc_listing_is_document(address))
+        collector->err = fc_page_add_link(collector->page, address);
     else
-        link_sink->err = fc_links_add(link_sink->page, link_sink->from, address);
+        collector->err = fc_links_add(collector->page, collector->from, address);
 }
 
-/* Extends a digest by a page. `stamp` is the text that precedes the response's timestamp, or NULL
- * if there is none. The timestamp differs in every response, so it is left out. So are the URLs'
- * fragments then, into which the harvester may have copied it. */
-static uint64_t digest_page(uint64_t digest, const char *stamp, const struct fc_source_page *page)
+/* Returns the hash of `digest` and the page. `timestamp_prefix` is the text that precedes the
+ * response's timestamp, or NULL if the protocol has none. The timestamp differs in every response,
+ * so it is not hashed. The harvester may have copied it into the fragments of URLs, so those are
+ * then left out too. */
+static uint64_t digest_page(uint64_t digest, const char *timestamp_prefix,
+                            const struct fc_source_page *page)
 {
     const struct fc_span body = page->body;
-    const char *url_end = stamp ? "#" : "";
+    const char *url_end = timestamp_prefix ? "#" : "";
     const uint8_t *at =
-        stamp && body.len > 0 ? memmem(body.data, body.len, stamp, strlen(stamp)) : NULL;
-    const size_t time_start = at ? (size_t)(at - body.data) + strlen(stamp) : body.len;
+        timestamp_prefix && body.len > 0
+            ? memmem(body.data, body.len, timestamp_prefix, strlen(timestamp_prefix))
+            : NULL;
+    const size_t time_start = at ? (size_t)(at - body.data) + strlen(timestamp_prefix) : body.len;
     size_t time_end = time_start;
     while (time_end < body.len && body.data[time_end] &&
            strchr("0123456789-:.+TZ", body.data[time_end]))
@@ -78,13 +85,16 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
     struct fc_download *download = ((struct crawl_state *)ctx)->download;
     const bool first = !download->catalogue.rdf && strcmp(page->url, download->url) == 0;
     struct fc_catalogue scratch = {.contexts = download->catalogue.contexts};
-    /* Without `find_next_pages`, `read` only validates and reports links at this stage, so its
-     * result is never kept. */
+    /* A harvester without `find_next_pages` converts nothing during the crawl: its `read` only
+     * validates the page and reports the links. So even its first page goes to the scratch
+     * catalogue. */
     struct fc_catalogue *target =
         first && download->harvester->find_next_pages ? &download->catalogue : &scratch;
-    struct link_sink link_sink = {download->harvester->build_post_body != NULL, page,
-                                  fc_crawl_page_base(page), FC_OK};
-    const struct fc_source_link_sink next_pages = {&link_sink, add_link};
+    /* A harvester with `build_post_body` keeps state in its URLs' fragments, so it needs exact
+     * links. */
+    struct link_collector collector = {download->harvester->build_post_body != NULL, page,
+                                       fc_crawl_page_base(page), FC_OK};
+    const struct fc_source_link_sink next_pages = {&collector, add_link};
     const struct fc_source_page response = {
         page->url,   fc_crawl_page_base(page), head->type, head->next, body,
         &next_pages, download->given_url};
@@ -97,6 +107,7 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
         return FC_OK;
 
     enum fc_err err = download->harvester->read(target, &response, error);
+    /* If the page is a bot protection's challenge, report that instead of the parse error. */
     if (err == FC_E_FORMAT && fc_cause_bot_check(body))
         fc_error_set(error, err, "%s", fc_cause_bot_check(body));
     if (err == FC_OK && download->harvester->find_next_pages)
@@ -106,7 +117,7 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
                                      target, body, page);
     download->first_page_read = download->first_page_read || (first && err == FC_OK);
     fc_catalogue_finish(&scratch);
-    return err == FC_OK ? link_sink.err : err;
+    return err == FC_OK ? collector.err : err;
 }
 
 static void report_progress(void *ctx, uint64_t pages, uint64_t bytes)
@@ -116,21 +127,24 @@ static void report_progress(void *ctx, uint64_t pages, uint64_t bytes)
     fc_report_step(crawl_state->download->reporter, pages, 0);
 }
 
-/* Reports an unavailable document, unless another form of it was fetched from the same URL. */
+/* Warns about an unavailable page, if the source consists of signed documents. A document may be
+ * queued several times, with different expected hashes in the URL's fragment. There is no warning
+ * if one of those requests succeeded. */
 static void report_lost(struct fc_download *download, const struct fc_crawl_page *lost)
 {
     const struct fc_crawl *crawl = &download->crawl;
     size_t len = strcspn(lost->url, "#");
-    bool is_covered = !download->harvester->publishes_documents;
-    for (size_t i = 0; i < crawl->count && !is_covered; i++)
-        is_covered = !crawl->pages[i].lost && strcspn(crawl->pages[i].url, "#") == len &&
-                     memcmp(crawl->pages[i].url, lost->url, len) == 0;
-    if (!is_covered)
+    bool skip_report = !download->harvester->publishes_documents;
+    for (size_t i = 0; i < crawl->count && !skip_report; i++)
+        skip_report = !crawl->pages[i].lost && strcspn(crawl->pages[i].url, "#") == len &&
+                      memcmp(crawl->pages[i].url, lost->url, len) == 0;
+    if (!skip_report)
         (void)fc_rdf_diagnostics_add(
             &download->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(lost->url, len),
             fc_span_str("it cannot be downloaded, or is not what was announced"));
 }
 
+/* Warns that a document that the catalogue lists could not be downloaded or parsed. */
 static void report_failed(struct fc_download *download, const struct fc_crawl_page *page)
 {
     char text[300];
@@ -141,12 +155,13 @@ static void report_failed(struct fc_download *download, const struct fc_crawl_pa
                                  fc_span(page->url, strcspn(page->url, "#")), fc_span_str(text));
 }
 
-/* A Hydra page that describes itself as <> gets its URL after redirects, while the page before it
- * links to the URL that was requested, so it seems to be missing. This renames such pages to the
- * requested URL. `rdf` may be NULL. */
-static enum fc_err join_redirected_pages(const struct fc_crawl *crawl, struct fc_rdf *rdf)
+/* A page of a Hydra collection may refer to itself by the empty relative IRI, which resolves to its
+ * URL after redirects. But the previous page links to it by the URL that was requested, so the
+ * linked page would seem to be missing. This renames such pages to the requested URL. `rdf` may be
+ * NULL. */
+static enum fc_err rename_redirected_pages(const struct fc_crawl *crawl, struct fc_rdf *rdf)
 {
-    fc_rdf_id *renames = NULL;
+    fc_rdf_id *renames = NULL; /* the new id for each term id; allocated on first use */
     for (size_t i = 0; rdf && i < crawl->count; i++) {
         const struct fc_crawl_page *page = &crawl->pages[i];
         fc_rdf_id linked_id = page->redirected_url ? fc_rdf_find_iri(rdf, page->url) : FC_RDF_NONE;
@@ -198,7 +213,7 @@ static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_er
 
     fc_source_contexts_report(&download->fetched_contexts, &download->catalogue.odds);
     if (err == FC_OK)
-        err = join_redirected_pages(&download->crawl, download->catalogue.rdf);
+        err = rename_redirected_pages(&download->crawl, download->catalogue.rdf);
     if (err == FC_OK && download->harvester->reduce_history)
         err = download->harvester->reduce_history(&download->catalogue);
     if (err == FC_OK && download->harvester->load_state)
@@ -243,8 +258,9 @@ enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err)
     return drop_err == FC_OK ? err : drop_err;
 }
 
-/* Unchanged pages are downloaded again, unless their bodies are stored. Taking "not modified" as a
- * repeat of the last harvest would also repeat the effect of a truncated response. */
+/* Makes the pages available although the server has answered "not modified". They are downloaded
+ * again, unless their bodies are cached. The last harvest's result is not reused, because it may
+ * have come from a truncated response. */
 static enum fc_err reread(struct fc_download *download, struct fc_crawl_setup setup,
                           struct fc_error *error)
 {

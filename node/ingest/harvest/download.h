@@ -13,18 +13,23 @@
 /* The caller sets the members above "Results", whose pointers are borrowed, and zeroes the rest. */
 struct fc_download {
     const struct fc_harvester *harvester;
-    const char *url, *folder;               /* as in struct fc_crawl_setup */
-    const char *given_url;                  /* as in struct fc_source_page */
+    /* The URL of the first page, and the folder in which the pages are cached. */
+    const char *url, *folder;
+    const char *given_url;                  /* the URL that the user entered, or NULL */
     struct fc_crawl_credential *credential; /* NULL: none */
-    bool any_address, ignore_cache;         /* as in struct fc_crawl_setup */
+    /* Whether to allow this machine and private networks, and whether to fetch cached pages
+     * again. */
+    bool any_address, ignore_cache;
     const struct fc_reporter *reporter;
-    const char *context_folder; /* context folder (store/rdf/contexts/contexts.h), or NULL */
+    const char *context_folder; /* holds the operator's JSON-LD contexts; may be NULL */
     bool reread;                /* read the catalogue even if no page has changed */
-    /* For servers that send the same pages again instead of "not modified". The pages are hashed,
-     * starting from `digest_seed`. If the result is `known_digest`, that of an earlier harvest, and
-     * `confirm_repeat` leaves `*repeated` true, they are not converted. A 0 in either member turns
-     * this off. */
+    /* Some servers send the same pages again instead of "not modified". To detect such a repeat,
+     * the pages are hashed, starting from `digest_seed`. The result is compared with
+     * `known_digest`, which is the `digest` of an earlier download. A 0 in either member turns the
+     * detection off. */
     uint64_t digest_seed, known_digest;
+    /* Called when a repeat is detected. The pages are not converted, unless it clears
+     * `*repeated`. */
     enum fc_err (*confirm_repeat)(void *ctx, bool *repeated);
     /* Gives records the keys that they already have in the feed; NULL: there is no feed. */
     enum fc_err (*keep_keys)(void *ctx, struct fc_catalogue *catalogue);
@@ -34,17 +39,18 @@ struct fc_download {
     bool repeated;   /* the pages are the same as last time */
     bool was_reread; /* unchanged pages were read again */
     struct fc_crawl crawl;
-    struct fc_source_contexts fetched_contexts;
-    struct fc_catalogue catalogue; /* empty if nothing changed, or if it is repeated */
-    bool first_page_read;          /* the first page was read and is valid */
+    struct fc_source_contexts fetched_contexts; /* JSON-LD contexts that the pages needed */
+    struct fc_catalogue catalogue;              /* empty if nothing changed, or if it is repeated */
+    bool first_page_read;                       /* the first page was read and is valid */
 };
 
 /* Crawls the source and assembles its catalogue. Errors and `error` are as for fc_crawl_run. Call
  * fc_download_finish in any case. */
 FC_MUST_USE enum fc_err fc_download_run(struct fc_download *download, struct fc_error *error);
 
-/* Call when the download succeeded but has nothing usable: it is then fetched again next time, in
- * case it was fixed. Returns `err`, or an error of its own. */
+/* Discards the downloaded pages, so that the next harvest fetches them again. Call it when they
+ * hold nothing usable, with the reason in `err`. Returns `err`, unless the discarding itself
+ * fails. */
 FC_MUST_USE enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err);
 void fc_download_finish(struct fc_download *download);
 

@@ -1,4 +1,7 @@
-/* Declarations that are private to node/ingest/harvest. */
+/* Declarations that are private to node/ingest/harvest, grouped by the file that defines them.
+ *
+ * Several sources can publish to one feed. So each source has key lists: files with the hashes of
+ * the keys of the entries that it has published. A source "owns" the entries in its lists. */
 #ifndef FC_NODE_INGEST_HARVEST_INTERNAL_H
 #define FC_NODE_INGEST_HARVEST_INTERNAL_H
 
@@ -27,9 +30,10 @@ enum {
     FC_PROVIDER_HARVEST_MS_MAX = 30 * 60 * 1000,
 };
 
+/* Holds the limits while such a harvest runs. */
 struct fc_provider_harvest {
-    struct fc_config *config;
-    struct fc_confinement confinement;
+    struct fc_config *config;          /* owns the list of permitted networks; may be NULL */
+    struct fc_confinement confinement; /* the limits on the process's HTTP requests */
 };
 
 /* If a provider added the source, limits the process's outbound requests until
@@ -47,17 +51,20 @@ FC_MUST_USE enum fc_err fc_provider_source_discover(const struct fc_home *home,
 
 /* -- source_keys.c ----------------------------------------------------------------------------- */
 
-/* Reads the keys of a source, and those of the other sources that publish to the same feed.
- * Returns FC_E_IO, FC_E_NOMEM, or FC_E_FORMAT if the file is damaged. */
+/* Reads the source's public keys into `mine`. Reads all keys of the other sources that publish to
+ * the same feed into `others`. Both lists are sorted, and the caller frees them. Returns FC_E_IO,
+ * FC_E_NOMEM, or FC_E_FORMAT if a file is damaged. */
 FC_MUST_USE enum fc_err fc_source_keys_load(const struct fc_home *home,
                                             const struct fc_source *source,
                                             struct fc_harvest_keys *mine,
                                             struct fc_harvest_keys *others);
 
-/* Appends the keys in one of a source's files (node/state/sources/published.h), with the same
- * errors. */
+/* Reads one key list of the source called `name`, and appends it to `keys` without sorting. `file`
+ * is one of the file names in node/state/sources/published.h. Errors are as for
+ * fc_source_keys_load. */
 FC_MUST_USE enum fc_err fc_source_keys_append(const struct fc_home *home, const char *name,
                                               const char *file, struct fc_harvest_keys *keys);
+/* Replaces one key list of the source called `name` with `keys`. */
 FC_MUST_USE enum fc_err fc_source_keys_save(const struct fc_home *home, const char *name,
                                             const char *file, const struct fc_harvest_keys *keys);
 
@@ -65,8 +72,8 @@ FC_MUST_USE enum fc_err fc_source_keys_save(const struct fc_home *home, const ch
 
 /* A search for entries that a source seems to have published before its key list was lost. */
 struct fc_unowned {
-    const struct fc_publisher *publisher; /* its audience must be the public, not a group */
-    const struct fc_source *source;       /* which has just been harvested */
+    const struct fc_publisher *publisher; /* must have no group set as its audience */
+    const struct fc_source *source;       /* the source that has just been harvested */
     /* The sorted keys, public and restricted, of this source and of the feed's other sources. */
     const struct fc_harvest_keys *own, *others;
     bool partial;              /* some of its records could not be read */
@@ -74,8 +81,10 @@ struct fc_unowned {
     bool has_signed_documents; /* it brings signed documents, not DCAT */
 };
 
-/* Lists the imported entries, public or in the source's group, that no source owns and that share a
- * host with the source's entries. Returns file errors, and those of calls to the node. */
+/* Finds the imported entries that no source owns, but whose keys are URLs on the same host as a key
+ * of this source. The search covers the public entries and those of the source's group. Writes
+ * their keys to the file `unowned` in the source's folder, and their number to `*count`. Returns
+ * file errors, and those of calls to the node. */
 FC_MUST_USE enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count);
 
 #endif
