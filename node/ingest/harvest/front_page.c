@@ -72,8 +72,8 @@ static void strip_start_page(char *folder)
 {
     for (;;) {
         const char *last = last_segment(folder);
-        bool geonetwork = strcmp(last, "catalog.search/") == 0;
-        if (!last[0] || (!geonetwork && !is_language(last) &&
+        bool is_geonetwork_start = strcmp(last, "catalog.search/") == 0;
+        if (!last[0] || (!is_geonetwork_start && !is_language(last) &&
                          !is_among(start_pages, last, strcspn(last, "./"))))
             return;
         folder[last - folder] = 0;
@@ -81,7 +81,7 @@ static void strip_start_page(char *folder)
 }
 
 /* Whether the URL has query parameters that may select a part of the site. */
-static bool front_page_has_filter(const char *url)
+static bool has_filter(const char *url)
 {
     struct fc_url_parameter parameter;
     for (struct fc_span query = fc_url_query(url); fc_url_next_parameter(&query, &parameter);)
@@ -130,14 +130,17 @@ void fc_front_page_read(const char *start_url, const char *final, bool exists,
         strip_start_page(final_site);
     }
 
-    bool filtered = front_page_has_filter(start_url);
+    bool filtered = has_filter(start_url);
     front->count = 0;
     /* A publisher's own domain may redirect to its page in a larger portal, such as
-     * /organization/NAME/. That shows as a collection that is not the path's last segment. */
+     * /organization/NAME/. Such a page is not a front page. It is recognised by a collection that
+     * is not the path's last segment. */
     char collection[FC_FETCH_URL_BYTES];
-    bool hosted = find_collection(final_site, collection) &&
-                  last_segment(final_site) != strstr(final_site, collection) + 1;
-    front->is_root = !filtered && !hosted && !last_segment(given_site)[0];
+    bool is_collection_item = find_collection(final_site, collection) &&
+                              last_segment(final_site) != strstr(final_site, collection) + 1;
+    front->is_root = !filtered && !is_collection_item && !last_segment(given_site)[0];
+    /* The redirect has left the given address if the final path no longer contains the given
+     * path. */
     front->redirected_away = !strcasestr(fc_url_path(final_site), fc_url_path(given_site));
     /* A catalogue at a conventional path would ignore the filter, so no folder is searched. */
     if (filtered)
@@ -152,8 +155,10 @@ void fc_front_page_read(const char *start_url, const char *final, bool exists,
     add_folder(front, given_site);
 }
 
-/* Whether the link's path has the segment, alone or with an extension, or a parameter has it. */
-static bool mentions(const char *link, const char *segment)
+/* Whether the link contains the segment's name as a whole path segment, file name or parameter
+ * value. For "trees/", that is true of /trees/rdf, /trees.ttl and ?id=trees. The name may also end
+ * the link, since strchr matches the NUL. */
+static bool link_mentions_segment(const char *link, const char *segment)
 {
     size_t len = strcspn(segment, is_file(segment) ? "." : "/");
     for (const char *at = fc_url_path(link); len > 0 && *at; at++)
@@ -166,20 +171,24 @@ enum fc_front_page_link fc_front_page_classify_link(const char *page, const char
 {
     char folder[FC_FETCH_URL_BYTES], other[FC_FETCH_URL_BYTES];
     /* The link of a filtered page is its own only if it repeats the page's query. */
-    if (front_page_has_filter(page))
+    if (has_filter(page))
         return strstr(link, page + strcspn(page, "?") + 1) ? FC_FRONT_PAGE_LINK_OWN
                                                            : FC_FRONT_PAGE_LINK_WIDER;
 
     as_folder(page, folder);
     strip_start_page(folder);
     /* For example, /dataset/trees links to /dataset/trees.ttl. */
-    if (mentions(link, last_segment(folder)))
+    if (link_mentions_segment(link, last_segment(folder)))
         return FC_FRONT_PAGE_LINK_OWN;
-    if (find_collection(folder, other)) /* the link may have an id where the page has a name */
+    /* The link may have an id where the page has a name, so it is enough that both are in the same
+     * collection. `other` receives that collection. */
+    if (find_collection(folder, other))
         return strstr(link, other) ? FC_FRONT_PAGE_LINK_OWN : FC_FRONT_PAGE_LINK_WIDER;
 
-    /* A catalogue in the page's folder or above it covers more than the page, unless both are files
-     * in the same folder below the root. */
+    /* Now `other` receives the folder that holds the catalogue. If the page is in or below that
+     * folder, the catalogue covers more than the page. The exception is a page that is a file
+     * directly beside the catalogue, outside the root, like /trees/about.html and
+     * /trees/dcat.ttl. */
     bool above = fc_fetch_resolve(link, ".", other) && strncmp(folder, other, strlen(other)) == 0;
     bool beside = above && is_file(last_segment(folder)) && strlen(fc_url_path(other)) > 1 &&
                   folder + strlen(other) == last_segment(folder);

@@ -13,7 +13,8 @@
 #include "store/util/hash_map.h"
 #include "store/util/quick_hash.h"
 
-/* A larger response without entries may have records that are deleted or are not datasets. */
+/* A response without entries counts as empty only below this size. A larger one may be full of
+ * records that are deleted or are not datasets. */
 enum { BARE_PAGE_BYTES = 2048 };
 
 /* Hash seeds, so that an entry that one page lists is still new when another describes it. */
@@ -42,7 +43,8 @@ static bool is_one_of(const struct fc_rdf *rdf, fc_rdf_id id, const char *const 
     return fc_rdf_kind(rdf, id) == FC_RDF_IRI && fc_span_is_one_of(fc_rdf_term(rdf, id).text, iris);
 }
 
-/* Entries without an IRI are told apart by what the page says about its blank nodes. */
+/* Returns one hash for all of the page's entries that have no IRI. It covers the identifying
+ * properties of all blank nodes, and is a sum so that their order does not matter. */
 static uint64_t hash_of_unnamed(const struct fc_rdf *rdf)
 {
     static const char *const naming[] = {FC_DCT "identifier",   FC_DCT "title",
@@ -58,6 +60,8 @@ static uint64_t hash_of_unnamed(const struct fc_rdf *rdf)
     return sum;
 }
 
+/* Tallies each resource that has the type of an entry, and each one that a catalogue or stream
+ * lists. */
 static void tally_graph_entries(struct tally *tally, const struct fc_rdf *rdf)
 {
     static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
@@ -88,9 +92,11 @@ enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen, const struct fc_har
                                    const struct fc_catalogue *catalogue, struct fc_span body,
                                    struct fc_crawl_page *page)
 {
+    /* This penalty ends a chain after FC_CRAWL_IDLE_PAGES_MAX pages that only repeat. */
     enum { IDLE_PAGE_WASTE = FC_CRAWL_EMPTY_PAGES_MAX / FC_CRAWL_IDLE_PAGES_MAX };
     struct tally tally = {.seen = seen};
     page->waste = 0;
+    /* A page without links ends its chain anyway. Sources of signed documents are not scored. */
     if (page->link_count == 0 || harvester->publishes_documents)
         return FC_OK;
 
@@ -105,7 +111,8 @@ enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen, const struct fc_har
      * before. */
     if (tally.entries == 0 && harvester != &fc_dcat_harvester) {
         tally_entry(&tally, fc_quick_hash(SEED_BODY, body));
-        /* Retention empties many pages of a stream, and a small page may list a few deletions. */
+        /* Small pages, and the pages of a stream that expires old members, get the lowest penalty.
+         * Retention can empty many pages in a row, and a small page may list a few deletions. */
         if (tally.fresh > 0 && (harvester->pages_expire || body.len < BARE_PAGE_BYTES))
             page->waste = 1;
     }

@@ -6,8 +6,9 @@
 #include "node/ingest/crawl/crawl.h"
 #include "store/util/hash_map.h"
 
-/* Sets `page->waste`, and adds the page's entries to `seen`. The catalogue must hold only this
- * page. Fails only with FC_E_NOMEM. */
+/* Sets `page->waste`, a penalty that is 0 if the page has new entries. `seen` holds hashes of the
+ * entries of earlier pages, and this page's are added to it. `catalogue` must hold only what was
+ * parsed from this page's `body`. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen,
                                                const struct fc_harvester *harvester,
                                                const struct fc_catalogue *catalogue,

@@ -27,26 +27,32 @@
 #include "store/util/list.h"
 
 enum verdict {
-    ADOPTED,       /* the source becomes its owner */
-    BY_HAND,       /* published by hand; the operator may have it taken over */
-    LEFT_SILENTLY, /* a restricted offer, or this federation's own copy of another one's entry */
-    IMPORTED,      /* adopted if it was signed together with an entry of this catalogue */
+    ADOPTED, /* the source becomes its owner */
+    BY_HAND, /* published by hand; the operator may have it taken over */
+    /* Foreign, and not reported to the operator. The entry is a restricted offer, or was published
+     * here independently of the record, which came from another federation. */
+    LEFT_SILENTLY,
+    /* The entry looks imported, but does not resemble its record. It is adopted if another
+     * candidate of the same feed version does. */
+    ADOPTED_IF_VERSION_MATCHES,
 };
 
 /* An entry of the feed that the source lists, and that no source owns. */
 struct candidate {
     char *key;
     struct fc_hash key_hash;
-    fc_version version;
-    bool is_restricted, is_in_group; /* in the source's group */
+    fc_version version; /* the feed version that last wrote the entry */
+    /* Whether the entry is a restricted offer, and whether its group is the source's group. */
+    bool is_restricted, is_in_group;
     enum verdict verdict;
 };
 
 struct decision {
     const struct fc_ownership_request *request;
     struct fc_ownership *out;
-    /* Three growing sets of the source's keys: `public_keys` go to everyone, `published` adds those
-     * for its group, and `listed` adds the private ones that it does not publish. */
+    /* The keys of the source's records, as three sets that each include the one before.
+     * `public_keys` are published to everyone. `published` adds those that go to the source's
+     * group. `listed` adds the private ones that are not published at all. */
     struct fc_harvest_keys public_keys, published, listed;
     struct fc_harvest_keys present;                  /* those of `listed` in the feed */
     struct fc_harvest_keys was_claimed, was_foreign; /* as saved by the last harvest */
@@ -84,6 +90,8 @@ static enum fc_err visit_document_key(void *ctx, const char *key, struct fc_span
     return visitor->visit(visitor->ctx, fc_span_str(key));
 }
 
+/* Visits the key of each entry that the records would produce. `records` may be NULL. It holds
+ * signed documents if `has_documents` is set, and otherwise DCAT statements. */
 static enum fc_err visit_record_keys(const struct fc_rdf *records, bool has_documents,
                                      struct key_visitor visitor)
 {
@@ -147,7 +155,7 @@ enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request
     return err;
 }
 
-static enum fc_err list_source(struct decision *decision)
+static enum fc_err collect_source_keys(struct decision *decision)
 {
     const struct fc_ownership_request *request = decision->request;
     enum fc_err err =
@@ -172,7 +180,8 @@ static bool is_own(const struct fc_ownership_request *request, const struct fc_h
            fc_harvest_keys_have(request->own_restricted, key_hash);
 }
 
-/* A harvest may deliver only some records, so what is known of the others is kept. */
+/* Handles an entry that this harvest did not list. A harvest may deliver only some records, so the
+ * key stays claimed or foreign if it was before. */
 static enum fc_err keep_earlier_verdict(struct decision *decision, const struct fc_hash *key_hash)
 {
     enum fc_err err = FC_OK;
@@ -201,7 +210,8 @@ static enum fc_err add_candidate(struct decision *decision, const struct fc_entr
     return FC_OK;
 }
 
-/* `group` is empty for a public entry. */
+/* Decides on a feed entry if its case is simple, and otherwise makes it a candidate. `group` is
+ * empty for a public entry. The parts of a large dataset are not classified separately. */
 static enum fc_err classify_entry(struct decision *decision, const struct fc_entry *entry,
                                   struct fc_span group)
 {
@@ -224,7 +234,8 @@ static enum fc_err classify_entry(struct decision *decision, const struct fc_ent
     return fc_harvest_keys_add(&decision->out->foreign, key_hash);
 }
 
-/* A source loses the key of a register's row, even if it had that key first. */
+/* Handles an entry that is a row of a register. The key is always foreign, even if the source owned
+ * it first. */
 static enum fc_err classify_register_row(struct decision *decision, const struct fc_hash *key_hash)
 {
     fc_harvest_keys_remove(decision->request->own_public, key_hash);
@@ -251,7 +262,7 @@ static enum fc_err classify_restricted(void *ctx, const struct fc_own_offer *off
 /* Classifies the feed's entries. FC_E_MISSING (an empty feed) and FC_E_DENIED (no reading key) are
  * tolerated. Without that key no restricted offer is listed, but none can be overwritten either, as
  * the node then refuses every new key. */
-static enum fc_err list_feed(struct decision *decision)
+static enum fc_err classify_feed_entries(struct decision *decision)
 {
     const struct fc_publisher *publisher = decision->request->publisher;
     struct fc_message_participant participant;
@@ -285,8 +296,9 @@ static const struct fc_rdf *records_of(const struct decision *decision,
     return NULL;
 }
 
-/* Whether the stored document and the source's record describe the same thing: they share a trait,
- * the hash of an identifying property. The publisher does not count, because one publisher has many
+/* Sets `*resembles` if the stored document and the source's record seem to describe the same thing.
+ * They do if they share a trait, which is the hash of an identifying property, or 0 if that
+ * property is absent. The publisher does not count as one, because a publisher has many
  * catalogues. */
 static enum fc_err resembles_record(struct decision *decision, const struct candidate *candidate,
                                     struct fc_span document, bool *resembles)
@@ -302,12 +314,12 @@ static enum fc_err resembles_record(struct decision *decision, const struct cand
     if (err != FC_OK)
         return err;
 
-    const struct fc_dcat_traits held = fc_dcat_traits_of(decision->document, entry);
-    const struct fc_dcat_traits listed =
+    const struct fc_dcat_traits stored_traits = fc_dcat_traits_of(decision->document, entry);
+    const struct fc_dcat_traits record_traits =
         fc_dcat_traits_of(records, fc_rdf_find_iri(records, candidate->key));
     for (enum fc_dcat_trait trait = FC_TRAIT_CONTENT; trait < FC_TRAITS; trait++)
-        if (trait != FC_TRAIT_PUBLISHER && held.hashes[trait] != 0 &&
-            held.hashes[trait] == listed.hashes[trait])
+        if (trait != FC_TRAIT_PUBLISHER && stored_traits.hashes[trait] != 0 &&
+            stored_traits.hashes[trait] == record_traits.hashes[trait])
             *resembles = true;
     return FC_OK;
 }
@@ -341,7 +353,9 @@ static bool is_in_matched_version(const struct decision *decision,
     return fc_hash_map_get(&decision->matched_versions, version_key(candidate)) != NULL;
 }
 
-/* Before its first complete harvest, a source looks for the entries of its catalogue. */
+/* Decides for a source that has had no complete harvest yet, and so may adopt entries of its own
+ * catalogue. A signed document must be identical to one that the source delivered. A DCAT entry
+ * must resemble its record, or share its feed version with one that does. */
 static enum fc_err decide_on_first_harvest(struct decision *decision, struct candidate *candidate,
                                            struct fc_span document)
 {
@@ -362,12 +376,17 @@ static enum fc_err decide_on_first_harvest(struct decision *decision, struct can
         if (err == FC_OK && adopts)
             err = fc_hash_map_add(&decision->matched_versions, version_key(candidate), NULL, 0);
     }
-    candidate->verdict = adopts ? ADOPTED : IMPORTED;
+    candidate->verdict = adopts ? ADOPTED : ADOPTED_IF_VERSION_MATCHES;
     return err;
 }
 
-/* A restricted offer gets another audience only if a restored source would give it one, and the
- * operator has accepted that. */
+/* Decides on a restricted offer that the source would make public or move to another group.
+ * Normally the offer is left alone.
+ *
+ * A source that was restored from a backup (`restored->needs_check`) may have published the offer
+ * itself, with settings that the backup lacks. The offer is then listed as disclosed or regrouped,
+ * so that the operator can be warned. It is adopted only if the operator has accepted that risk,
+ * and a harvest could have published it. */
 static enum fc_err decide_other_audience(struct decision *decision, struct candidate *candidate,
                                          struct fc_span document)
 {
@@ -419,6 +438,7 @@ static enum fc_err decide_on_candidates(struct decision *decision)
         fc_buf_clear(&document);
         err =
             fc_held_content_anywhere(decision->request->publisher, &candidate->key_hash, &document);
+        /* If the stored document is unavailable, decide with an empty one. */
         if (err == FC_OK || err == FC_E_WITHHELD || err == FC_E_MISSING || err == FC_E_DENIED)
             err = decide_on_document(decision, candidate, fc_buf_span(&document));
     }
@@ -426,13 +446,15 @@ static enum fc_err decide_on_candidates(struct decision *decision)
     return err;
 }
 
+/* Adds an adopted candidate to the source's keys. Any other becomes foreign, and is reported as
+ * published by hand if the source could take it over. */
 static enum fc_err apply_verdict(struct decision *decision, const struct candidate *candidate)
 {
     const struct fc_ownership_request *request = decision->request;
     struct fc_ownership *out = decision->out;
     const struct fc_hash *key_hash = &candidate->key_hash;
-    if (candidate->verdict == ADOPTED ||
-        (candidate->verdict == IMPORTED && is_in_matched_version(decision, candidate))) {
+    if (candidate->verdict == ADOPTED || (candidate->verdict == ADOPTED_IF_VERSION_MATCHES &&
+                                          is_in_matched_version(decision, candidate))) {
         enum fc_err err = fc_harvest_keys_add(&out->claimed, key_hash);
         struct fc_harvest_keys *own =
             candidate->is_restricted ? request->own_restricted : request->own_public;
@@ -507,9 +529,9 @@ enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
     if (err == FC_OK)
         err = read_sorted(home, name, FC_SOURCE_FOREIGN_KEYS, &decision.was_foreign);
     if (err == FC_OK)
-        err = list_source(&decision);
+        err = collect_source_keys(&decision);
     if (err == FC_OK)
-        err = list_feed(&decision);
+        err = classify_feed_entries(&decision);
     if (err == FC_OK)
         err = decide_on_candidates(&decision);
     if (err == FC_OK)
@@ -543,6 +565,8 @@ struct digest_state {
     struct fc_hasher hasher;
 };
 
+/* Hashes an entry that is the source's own or foreign to it. The content hash (`commitment`) is
+ * included only for its own entries, as the source never rewrites the others. */
 static enum fc_err digest_entry(void *ctx, const struct fc_message_entry *message)
 {
     struct digest_state *digest_state = ctx;
@@ -571,7 +595,7 @@ enum fc_err fc_ownership_digest(const struct fc_publisher *publisher, const char
     if (err == FC_OK)
         err = fc_client_entries(publisher->client, &publisher->participant, digest_entry,
                                 &digest_state);
-    *digest = fc_get_be64(fc_hasher_end(&digest_state.hasher).b) | 1;
+    *digest = fc_get_be64(fc_hasher_end(&digest_state.hasher).b) | 1; /* never 0 */
     free(digest_state.foreign.list);
     return err == FC_E_MISSING ? FC_OK : err;
 }

@@ -1,17 +1,20 @@
-/* Decides which of the keys that a source lists it may write. Whoever edits a portal chooses those
- * keys, so a source never gets an entry that somebody published in another way.
+/* Decides which entries of the feed a source may write, or "owns". The keys of harvested entries
+ * are chosen by whoever edits the portal. So a source must never overwrite an entry that somebody
+ * published in another way.
  *
- * Besides the keys of its earlier harvests, a source owns:
+ * A source owns the keys of its earlier harvests, and gains more in three ways:
  *
- *   - keys that are not in the feed. It claims them before it publishes, so that they are still its
- *     own after an interruption. It also claims those of other sources, in case they are removed;
- *   - until its first complete harvest, entries that an import or a harvest made of the same
- *     catalogue, as before a restore or a takeover;
- *   - those that the operator tells it to take over.
+ * 1. It claims the keys that are not in the feed. The claims are saved before it publishes, so that
+ * the entries are still its own after an interruption. It also claims the keys that it shares with
+ * other sources, but those claims take effect only if the other source is removed.
  *
- * It never owns a row of a register.
+ * 2. Until its first complete harvest, it adopts entries that an earlier import or harvest made
+ * from the same catalogue. Such entries exist after a restore or a takeover of the feed.
  *
- * The keys that it leaves alone are stored too, so that it notices when they become free. */
+ * 3. It adopts the entries that the operator tells it to take over.
+ *
+ * A source never owns a row of a register. The keys that it lists but must leave alone are called
+ * "foreign". They are stored too, so that it notices when they become free. */
 #ifndef FC_NODE_INGEST_HARVEST_OWNERSHIP_H
 #define FC_NODE_INGEST_HARVEST_OWNERSHIP_H
 
@@ -21,13 +24,15 @@
 #include "store/rdf/graph/rdf.h"
 
 struct fc_ownership_request {             /* all borrowed; lists of keys are sorted */
-    const struct fc_publisher *publisher; /* its audience must be the public, not a group */
+    const struct fc_publisher *publisher; /* must have no group set as its audience */
     const struct fc_source *source;
-    /* The source's records for everyone, and for its group; NULL if none will be published. */
+    /* The downloaded records that will be published to everyone, and those that will be restricted
+     * to the source's group. Either is NULL if there are none. */
     const struct fc_rdf *public_records, *group_records;
-    const struct fc_harvest_names *hidden; /* the keys that only the source's credential sees */
-    const struct fc_harvest_keys *other_sources;
-    bool has_documents; /* the graphs hold signed documents, not DCAT */
+    /* The keys of the records that the portal shows only with the source's token or password. */
+    const struct fc_harvest_names *hidden;
+    const struct fc_harvest_keys *other_sources; /* the keys of the feed's other sources */
+    bool has_documents;                          /* the graphs hold signed documents, not DCAT */
     /* Whether the source has had no complete harvest yet, and whether the operator told it to take
      * over entries. */
     bool is_first, takes_over;
@@ -38,12 +43,14 @@ struct fc_ownership_request {             /* all borrowed; lists of keys are sor
 struct fc_ownership { /* all zero is empty; lists of keys are sorted */
     /* The keys that the source must leave alone, and those that it claims. */
     struct fc_harvest_keys foreign, claimed;
-    struct fc_harvest_keys absent; /* it would publish them, and the feed lacks them */
+    /* The keys that the source would publish, and that neither the feed nor its key lists have. */
+    struct fc_harvest_keys absent;
     /* The foreign entries that were published by hand, which the operator could tell the source to
      * take over. They are divided by whether the source's record with that key is public. */
     struct fc_harvest_names by_hand_public, by_hand_private;
-    /* For a source restored from a backup: the entries that are restricted now, and that it would
-     * make public or move to its own group. */
+    /* These are set only for a source that was restored from a backup. Both list offers that are
+     * now restricted. The source would make those in `disclosed` public, and move those in
+     * `regrouped` to its own group. */
     struct fc_harvest_names disclosed, regrouped;
 };
 
@@ -54,8 +61,8 @@ void fc_ownership_finish(struct fc_ownership *ownership);
 FC_MUST_USE enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
                                             struct fc_ownership *out);
 
-/* Adds to `names` the keys of the source's records whose hashes are in `keys`, which is sorted. May
- * fail with FC_E_NOMEM. */
+/* Turns key hashes back into text. For each of the request's records whose key hash is in the
+ * sorted `keys`, adds the key to `names`. May fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
                                                   const struct fc_harvest_keys *keys,
                                                   struct fc_harvest_names *names);
@@ -65,9 +72,9 @@ FC_MUST_USE enum fc_err fc_ownership_name_records(const struct fc_ownership_requ
 FC_MUST_USE enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
                                           const struct fc_ownership *ownership);
 
-/* A digest of the public entries that the source owns or leaves alone. While it stays the same, a
- * harvest of unchanged records has nothing to do. Never 0. Errors are as for
- * fc_ownership_decide. */
+/* Computes a hash of the current state of the public entries that are in `own` or are foreign to
+ * the source. While that hash stays the same, a harvest of unchanged records has nothing to do. The
+ * hash is never 0. Errors are as for fc_ownership_decide. */
 FC_MUST_USE enum fc_err fc_ownership_digest(const struct fc_publisher *publisher,
                                             const char *source, const struct fc_harvest_keys *own,
                                             const struct fc_harvest_keys *other_sources,

@@ -18,11 +18,11 @@
 struct comparison {
     /* Hashes for each entry of the anonymous crawl: of its key, and of its key and content
      * together. */
-    struct fc_harvest_keys keys, versions;
+    struct fc_harvest_keys keys, content_hashes;
     struct fc_private_entries *out;
 };
 
-static struct fc_hash version_of(const struct fc_hash *key_hash, struct fc_span document)
+static struct fc_hash hash_key_and_content(const struct fc_hash *key_hash, struct fc_span document)
 {
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.version.1");
@@ -35,13 +35,13 @@ static enum fc_err add_public(void *ctx, const char *key, struct fc_span documen
 {
     struct comparison *comparison = ctx;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    const struct fc_hash version = version_of(&key_hash, document);
+    const struct fc_hash content_hash = hash_key_and_content(&key_hash, document);
     if (!fc_part_is(fc_span_str(key)))
         comparison->out->public_entries++;
     enum fc_err err = fc_harvest_keys_add(&comparison->keys, &key_hash);
     if (err != FC_OK)
         return err;
-    return fc_harvest_keys_add(&comparison->versions, &version);
+    return fc_harvest_keys_add(&comparison->content_hashes, &content_hash);
 }
 
 static enum fc_err compare_with_public(void *ctx, const char *key, struct fc_span document)
@@ -49,19 +49,20 @@ static enum fc_err compare_with_public(void *ctx, const char *key, struct fc_spa
     struct comparison *comparison = ctx;
     struct fc_private_entries *out = comparison->out;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    const struct fc_hash version = version_of(&key_hash, document);
+    const struct fc_hash content_hash = hash_key_and_content(&key_hash, document);
     bool part = fc_part_is(fc_span_str(key));
     if (!fc_harvest_keys_have(&comparison->keys, &key_hash)) {
         if (!part)
             out->hidden_entries++;
         return fc_harvest_names_add(&out->hidden, fc_span_str(key));
     }
-    if (part || fc_harvest_keys_have(&comparison->versions, &version))
+    if (part || fc_harvest_keys_have(&comparison->content_hashes, &content_hash))
         return FC_OK;
     return fc_harvest_names_add(&out->reduced, fc_span_str(key));
 }
 
-/* The harvest itself reports the errors of public entries; the others are private. */
+/* Errors in single entries are ignored here. The harvest itself reports those of public entries,
+ * and the others could reveal private records. */
 static void ignore_error(void *ctx, const char *name, const char *text)
 {
     (void)ctx;
@@ -69,6 +70,7 @@ static void ignore_error(void *ctx, const char *name, const char *text)
     (void)text;
 }
 
+/* Calls `each` with the key and document of every entry that the download would publish. */
 static enum fc_err each_entry(const struct fc_download *download, struct comparison *comparison,
                               enum fc_err (*each)(void *ctx, const char *key,
                                                   struct fc_span document))
@@ -79,7 +81,7 @@ static enum fc_err each_entry(const struct fc_download *download, struct compari
                : fc_dcat_split(download->catalogue.rdf, &split);
 }
 
-enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
+enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool anonymous_succeeded,
                                     struct fc_crawl_credential *credential,
                                     struct fc_private_crawl *crawl, struct fc_private_entries *out,
                                     struct fc_error *error)
@@ -87,19 +89,20 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
     char folder[PATH_MAX];
     struct comparison comparison = {.out = out};
     struct fc_folder_guard guard = {0};
-    struct fc_download *full = &crawl->download;
-    *full = (struct fc_download){.harvester = anonymous->harvester,
-                                 .url = anonymous->url,
-                                 .given_url = anonymous->given_url,
-                                 .folder = folder,
-                                 .credential = credential,
-                                 .any_address = anonymous->any_address,
-                                 .ignore_cache = true,
-                                 .reporter = anonymous->reporter,
-                                 .context_folder = anonymous->context_folder,
-                                 .keep_keys = anonymous->keep_keys,
-                                 .ctx = anonymous->ctx,
-                                 .catalogue.audience_stated = true}; /* it is never public */
+    struct fc_download *authenticated = &crawl->download;
+    *authenticated =
+        (struct fc_download){.harvester = anonymous->harvester,
+                             .url = anonymous->url,
+                             .given_url = anonymous->given_url,
+                             .folder = folder,
+                             .credential = credential,
+                             .any_address = anonymous->any_address,
+                             .ignore_cache = true,
+                             .reporter = anonymous->reporter,
+                             .context_folder = anonymous->context_folder,
+                             .keep_keys = anonymous->keep_keys,
+                             .ctx = anonymous->ctx,
+                             .catalogue.audience_stated = true}; /* it is never public */
 
     enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {
@@ -108,24 +111,27 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
     }
 
     err = fc_folder_guard_start(&guard, folder);
-    if (err == FC_OK && shown)
+    if (err == FC_OK && anonymous_succeeded)
         err = each_entry(anonymous, &comparison, add_public);
-    /* Connectors invent new offer ids for every response: both crawls must use the same. */
-    if (err == FC_OK && shown && full->harvester->save_state)
-        err = full->harvester->save_state(&anonymous->catalogue, folder, true);
+    /* Dataspace connectors invent new offer ids for every response. Save those of the anonymous
+     * crawl where the second crawl will load them, so that equal offers compare as equal. */
+    if (err == FC_OK && anonymous_succeeded && authenticated->harvester->save_state)
+        err = authenticated->harvester->save_state(&anonymous->catalogue, folder, true);
     fc_harvest_keys_sort(&comparison.keys);
-    fc_harvest_keys_sort(&comparison.versions);
+    fc_harvest_keys_sort(&comparison.content_hashes);
 
     if (err == FC_OK)
-        err = fc_coverage_download(&crawl->coverage, &crawl->state, full, false, error);
-    if (err == FC_OK && !full->crawl.unchanged)
-        err = each_entry(full, &comparison, compare_with_public);
+        err = fc_coverage_download(&crawl->coverage, &crawl->state, authenticated, false, error);
+    if (err == FC_OK && !authenticated->crawl.unchanged)
+        err = each_entry(authenticated, &comparison, compare_with_public);
 
     fc_download_folder_remove(folder);
     fc_folder_guard_finish(&guard);
-    full->folder = full->crawl.folder = full->fetched_contexts.folder = NULL;
+    /* The download outlives this function, so clear its pointers to the local `folder`. */
+    authenticated->folder = authenticated->crawl.folder = authenticated->fetched_contexts.folder =
+        NULL;
     out->public_keys = comparison.keys;
-    free(comparison.versions.list);
+    free(comparison.content_hashes.list);
     return err;
 }
 

@@ -1,18 +1,21 @@
-/* Detection of private entries, which a source shows only to its credential. Such a source is
- * harvested anonymously, so nothing private can be published; a second crawl with the credential
- * finds out what is missing, which may go to a group (node/ingest/harvest/restricted_pass.h). */
+/* Finds a source's private entries: those that the portal shows only to a client with the source's
+ * credential (its token or password). Such a source is harvested anonymously, so that nothing
+ * private can become public. A second crawl, with the credential, then shows what the first one
+ * lacked. Those entries may be published as restricted offers
+ * (node/ingest/harvest/restricted_pass.h). */
 #ifndef FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 #define FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 
 #include "node/ingest/harvest/coverage.h"
 #include "node/ingest/import/harvest_keys.h"
 
-struct fc_private_entries {         /* all zero is empty */
-    struct fc_harvest_names hidden; /* keys that only the credential sees, parts included */
+struct fc_private_entries { /* all zero is empty */
+    /* The keys that only the credential sees, including those of the parts of large datasets. */
+    struct fc_harvest_names hidden;
     /* public entries whose content differs without the credential */
     struct fc_harvest_names reduced;
     uint64_t hidden_entries; /* the number in `hidden`, without the parts of large datasets */
-    uint64_t public_entries;
+    uint64_t public_entries; /* the same count for the anonymous crawl */
     struct fc_harvest_keys public_keys; /* sorted: the keys that the anonymous crawl got */
 };
 
@@ -25,10 +28,12 @@ struct fc_private_crawl {
 
 void fc_private_crawl_finish(struct fc_private_crawl *crawl);
 
-/* Crawls the source of `anonymous` again with the credential, in a temporary folder, and compares
- * the two. `shown` says whether the anonymous crawl succeeded; otherwise everything is hidden.
- * Errors and `error` are as for fc_download_run. Finish `crawl` and `out` in any case. */
-FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
+/* Downloads the source again with the credential, into `crawl`, using a temporary folder. Compares
+ * the result with the download `anonymous`, and writes the differences to `out`. If
+ * `anonymous_succeeded` is false, every entry counts as hidden. Errors and `error` are as for
+ * fc_download_run. Finish `crawl` and `out` in any case. */
+FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous,
+                                                bool anonymous_succeeded,
                                                 struct fc_crawl_credential *credential,
                                                 struct fc_private_crawl *crawl,
                                                 struct fc_private_entries *out,

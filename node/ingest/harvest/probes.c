@@ -12,11 +12,11 @@
 enum {
     CONTROLS = 2,
     PROBE_TIMEOUT_MS = 15 * 1000,
-    PAUSE_MS = 1000,
+    PAUSE_MS_MAX = 1000,
     RESPONSE_BYTES = 8 * 1024 * 1024
 };
 
-/* Addresses that differ only in the record's identifier. */
+/* The probes whose addresses differ only in the record's identifier. They share their controls. */
 struct group {
     const char *address; /* one of them */
     char controls[CONTROLS][FC_FETCH_URL_BYTES];
@@ -135,7 +135,8 @@ static unsigned status_by_content(const struct fc_harvester *harvester,
     return status == 200 ? 200 : 0;
 }
 
-/* Returns the status, or 0 if it says nothing about the record. */
+/* Requests an address, and sets `probes->live` and `probes->busy`. Returns the HTTP status, or 0 if
+ * the response says nothing about the record, as after a redirect to another server. */
 static unsigned request_status(struct fc_probes *probes, const char *address)
 {
     const struct fc_fetch_request request = {.url = address};
@@ -146,7 +147,8 @@ static unsigned request_status(struct fc_probes *probes, const char *address)
     if (probes->busy)
         return 0;
 
-    fc_answer_rest(probes->took_ms < PAUSE_MS ? probes->took_ms : PAUSE_MS);
+    /* To spare the server, sleep as long as the last request took, up to a limit. */
+    fc_answer_rest(probes->took_ms < PAUSE_MS_MAX ? probes->took_ms : PAUSE_MS_MAX);
     uint64_t before_us = fc_clock_mono_us();
     enum fc_err err = fc_fetch_ask(probes->fetch, &request, &body, &head, &status, NULL);
     probes->took_ms = (fc_clock_mono_us() - before_us) / 1000;
@@ -156,7 +158,7 @@ static unsigned request_status(struct fc_probes *probes, const char *address)
     const struct fc_source_page page = {address, head.url, head.type, "", fc_buf_span(&body)};
     probes->live = err == FC_OK && status == 200 && body.len > 0 && harvester->is_live &&
                    harvester->is_live(&page);
-    if (err == FC_OK && harvester->is_gone) /* the protocol has its own words for it */
+    if (err == FC_OK && harvester->is_gone) /* this protocol reports deletions in the body */
         status = status_by_content(harvester, &page, status);
     fc_buf_finish(&body);
     return err == FC_OK && fc_fetch_is_same_server(address, head.url) ? status : 0;
@@ -165,9 +167,10 @@ static unsigned request_status(struct fc_probes *probes, const char *address)
 /* Requests a control, then the group's missing records, then a control again. */
 static void probe_group(struct fc_probes *probes, const struct group *group)
 {
-    bool trusted = group->control_count > 0 && request_status(probes, group->controls[0]) == 200;
+    bool control_succeeded =
+        group->control_count > 0 && request_status(probes, group->controls[0]) == 200;
     bool any_gone = false;
-    for (size_t i = 0; i < probes->count && trusted; i++) {
+    for (size_t i = 0; i < probes->count && control_succeeded; i++) {
         struct probe *probe = &probes->list[i];
         if (probe->group != group)
             continue;
@@ -176,10 +179,12 @@ static void probe_group(struct fc_probes *probes, const struct group *group)
         any_gone = any_gone || probe->gone;
     }
 
-    trusted = any_gone && request_status(probes, group->controls[group->control_count - 1]) == 200;
+    /* The second control is needed only to confirm that a record is gone. */
+    control_succeeded =
+        any_gone && request_status(probes, group->controls[group->control_count - 1]) == 200;
     for (size_t i = 0; i < probes->count; i++) {
         struct probe *probe = &probes->list[i];
-        if (probe->group == group && probe->gone && trusted)
+        if (probe->group == group && probe->gone && control_succeeded)
             probe->absence->proven = FC_PROOF_STATED;
         else if (probe->group == group)
             probe->absence->probes++;
@@ -202,6 +207,7 @@ enum fc_liveness fc_probes_ask_live(struct fc_probes *probes, const char *key)
 {
     const struct fc_download *download = probes->download;
     char address[FC_FETCH_URL_BYTES];
+    /* With a filter in the source's URL, a record may still exist and yet have left the source. */
     if (!download->harvester->is_live || download->harvester->is_filtered(download->url) ||
         !address_of(probes, key, address))
         return FC_LIVENESS_UNKNOWN;

@@ -14,7 +14,9 @@ struct fc_probes;
 enum { FC_PROBES_MAX = 20 }; /* missing records per harvest */
 
 enum fc_liveness {
-    FC_LIVENESS_UNKNOWN, /* also if the source has no way to show it, or is filtered */
+    /* The response was inconclusive, or no request was sent. None is sent if the protocol cannot
+     * show that a record exists, or if the source's URL selects only some of the records. */
+    FC_LIVENESS_UNKNOWN,
     FC_LIVENESS_LIVE,
     FC_LIVENESS_UNANSWERED, /* the server is busy or unreachable */
 };
@@ -25,17 +27,19 @@ struct fc_probes *fc_probes_create(const struct fc_download *download);
 /* Accepts NULL. */
 void fc_probes_destroy(struct fc_probes *probes);
 
-/* Adds a missing entry, if it has an address and there is room. `absence` is borrowed. */
+/* Queues a probe for a missing entry. Does nothing if its record has no address, or FC_PROBES_MAX
+ * are queued. `absence` is borrowed, and receives the result. */
 void fc_probes_add(struct fc_probes *probes, const char *key, struct fc_absence *absence);
 
 /* Whether any added entry still needs a control. */
 bool fc_probes_want_control(const struct fc_probes *probes);
 
-/* Offers an entry that the source has as a control. */
+/* Proposes an entry that the source still has as a control. It is used if a queued probe with a
+ * similar address needs one. */
 void fc_probes_offer_control(struct fc_probes *probes, const char *key);
 
-/* Sends the requests, and marks each absence as proven or probed. It stops at the first sign that
- * the server is busy. Only FC_E_NOMEM is an error. */
+/* Sends the requests. Sets an absence's `proven` if the record is gone, and otherwise increments
+ * its `probes`. Stops at the first sign that the server is busy. Only FC_E_NOMEM is an error. */
 FC_MUST_USE enum fc_err fc_probes_run(struct fc_probes *probes);
 
 /* Asks whether the source still serves an entry's record. That needs no controls, and does not
