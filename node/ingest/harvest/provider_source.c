@@ -1,6 +1,7 @@
-/* Harvests of sources that a provider added in the browser. The provider chooses the URL, so these
- * are confined (node/os/outbound_limits.h), and the search for the catalogue is part of the
- * harvest. */
+/* Harvests of sources that a provider added in the browser. The URL of such a source was not chosen
+ * by the node's operator, so the harvest's HTTP requests are limited (node/os/outbound_limits.h).
+ * The search for the catalogue behind that URL is part of the harvest, and runs under the same
+ * limits. */
 #include "node/ingest/harvest/internal.h"
 
 #include <stdio.h>
@@ -35,6 +36,7 @@ enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_so
 {
     struct fc_discovery discovery = {.url = source->url};
     struct fc_source stored;
+    /* `kind` names the source's harvester, and is empty until its catalogue has been found. */
     if (!source->provider_added || source->kind[0])
         return FC_OK;
     enum fc_err err = fc_discover_catalogue(&discovery);
@@ -44,11 +46,13 @@ enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_so
         return fc_error_set(error, FC_E_BOUND, "the catalogue's URL is longer than %d bytes",
                             FC_SOURCE_URL_BYTES_MAX);
     }
+    /* Copy the URL without any user name and password. */
     (void)fc_source_display_url(discovery.found_url, source->catalogue);
     (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.harvester->name);
     if (dry_run)
         return FC_OK;
-    /* The operator may have paused it while the server was asked. */
+    /* Read the settings again before saving, because the operator may have paused the source during
+     * the search. */
     err = fc_source_find(home, source->name, &stored);
     if (err != FC_OK)
         return err;

@@ -34,13 +34,14 @@ struct review {
     size_t count;
     /* What the feed now has for an item. `withheld` means that the node refuses its content, and
      * `blocked` that a block is in force for its key. */
-    struct finding {
+    struct feed_entry {
         struct fc_hash commitment;
         bool withheld, blocked;
-    } *findings;  /* for each item */
-    bool removed; /* the stored pages may hold removed text */
+    } *feed_entries; /* for each item */
+    bool removed;    /* the stored pages may hold removed text */
 };
 
+/* Creates one of the marker files, or removes it if `set` is false. */
 static enum fc_err set_mark(const struct review *review, const char *mark, bool set)
 {
     char *path = fc_source_path(review->home, review->name, mark);
@@ -53,6 +54,7 @@ static enum fc_err set_mark(const struct review *review, const char *mark, bool 
     return err;
 }
 
+/* Whether a marker file exists. If memory runs out, the answer is the cautious one: true. */
 static bool has_mark(const struct review *review, const char *mark)
 {
     char *path = fc_source_path(review->home, review->name, mark);
@@ -61,6 +63,7 @@ static bool has_mark(const struct review *review, const char *mark)
     return exists;
 }
 
+/* Points `items` into the file's buffer. Call it again whenever the buffer has grown. */
 static void locate_items(struct review *review)
 {
     review->items = (struct item *)(review->file.data + sizeof review->participant);
@@ -73,7 +76,8 @@ static struct item *find_item(const struct review *review, const struct fc_hash 
                    fc_compare_hashes);
 }
 
-/* A missing or damaged list, or that of another feed, reads as empty. */
+/* Reads the list into `review->file`. If the participant is not known yet, it is taken from the
+ * list. A missing or damaged list, or that of another feed, reads as empty. */
 static enum fc_err read_list(struct review *review)
 {
     const size_t header = sizeof review->participant;
@@ -125,9 +129,9 @@ static enum fc_err record_entry(void *ctx, const struct fc_message_entry *messag
     struct review *review = ctx;
     const struct item *item = find_item(review, &message->entry.key_hash);
     if (item)
-        review->findings[item - review->items] =
-            (struct finding){.commitment = message->entry.commitment,
-                             .withheld = message->entry.state == FC_CONTENT_REFUSED};
+        review->feed_entries[item - review->items] =
+            (struct feed_entry){.commitment = message->entry.commitment,
+                                .withheld = message->entry.state == FC_CONTENT_REFUSED};
     return FC_OK;
 }
 
@@ -136,15 +140,16 @@ static enum fc_err record_block(void *ctx, const struct fc_block *block)
     struct review *review = ctx;
     const struct item *item = find_item(review, &block->key_hash);
     if (item && !block->lifted)
-        review->findings[item - review->items].blocked = true;
+        review->feed_entries[item - review->items].blocked = true;
     return FC_OK;
 }
 
-/* Brings the items up to date with the feed. */
+/* Brings the items up to date with the feed. Sets `review->removed` if an entry was changed,
+ * deleted, blocked or taken down. */
 static enum fc_err compare_with_feed(struct review *review)
 {
-    review->findings = calloc(review->count + 1, sizeof *review->findings);
-    if (!review->findings)
+    review->feed_entries = calloc(review->count + 1, sizeof *review->feed_entries);
+    if (!review->feed_entries)
         return FC_E_NOMEM;
     enum fc_err err = fc_client_entries(review->client, &review->participant, record_entry, review);
     if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
@@ -152,35 +157,37 @@ static enum fc_err compare_with_feed(struct review *review)
 
     for (size_t i = 0; i < review->count && err == FC_OK; i++) {
         struct item *item = &review->items[i];
-        const struct finding *finding = &review->findings[i];
+        const struct feed_entry *feed_entry = &review->feed_entries[i];
         bool changed = !fc_hash_is_zero(&item->commitment) &&
-                       !fc_hash_eq(&item->commitment, &finding->commitment);
+                       !fc_hash_eq(&item->commitment, &feed_entry->commitment);
         /* Content that is withheld without a block was taken down. */
-        if (finding->withheld && !finding->blocked)
+        if (feed_entry->withheld && !feed_entry->blocked)
             item->taken_down = 1;
-        review->removed = review->removed || changed || finding->blocked || item->taken_down;
-        item->commitment = finding->commitment;
+        review->removed = review->removed || changed || feed_entry->blocked || item->taken_down;
+        item->commitment = feed_entry->commitment;
     }
     return err;
 }
 
-/* The mark is written first, because the new list no longer shows what was removed. */
+/* Adds `keys` to the list file, compares the list with the feed, and sets the "removed" mark if
+ * necessary. The mark is written before the list, because the new list no longer shows what was
+ * removed. */
 static enum fc_err update_list(struct review *review, const struct fc_harvest_keys *keys,
                                bool just_published)
 {
     char *path = fc_source_path(review->home, review->name, list_file);
     enum fc_err err = path ? read_list(review) : FC_E_NOMEM;
-    bool known = !fc_hash_is_zero(&review->participant);
+    bool knows_feed = !fc_hash_is_zero(&review->participant);
     if (err == FC_OK)
         err = add_keys(review, keys, just_published);
-    if (err == FC_OK && known)
+    if (err == FC_OK && knows_feed)
         err = compare_with_feed(review);
     if (err == FC_OK && review->removed)
         err = set_mark(review, removed_mark, true);
-    if (err == FC_OK && known)
+    if (err == FC_OK && knows_feed)
         err = fc_file_write(path, fc_buf_span(&review->file), 0600, false);
     fc_buf_finish(&review->file);
-    free(review->findings);
+    free(review->feed_entries);
     free(path);
     return err;
 }

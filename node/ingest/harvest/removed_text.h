@@ -1,14 +1,17 @@
-/* Tracks whether a source's cached pages may still hold text that the node has removed from the
- * feed, by an update, a deletion, a block or a takedown. Erasure must delete such pages, but should
- * spare the caches of other sources, which would otherwise be downloaded in full again. Which page
- * holds which entry is not known, so the answer is for the whole source.
+/* Tracks whether a source's cached pages may still hold text that has been removed from the feed.
+ * Text is removed by an update, a deletion, a takedown, or a block (a takedown of all versions of
+ * an entry). `fedcat erase` must delete such pages. It should spare the caches of other sources,
+ * which would otherwise be downloaded in full again. Which page holds which entry is not known, so
+ * the answer is for the whole source.
  *
- * Three files in sources/NAME record it. `published` names the feed, and has the last seen
- * commitment (content hash) of each entry that the source ever published. The marker
- * `pages/removed` says that one of them was removed while these pages were stored. The marker
- * `pages/publishing` says that a harvest has published entries that are not listed yet.
+ * Three files in sources/NAME hold the state. The list `published` names the feed, and has the last
+ * seen commitment (content hash) of each entry that the source ever published. The empty file
+ * `pages/removed` exists if one of those entries was removed while the pages were cached. The empty
+ * file `pages/publishing` exists while a harvest has published entries that are not in the list
+ * yet.
  *
- * The caller holds the source's lock. Errors are those of files and of calls to the node. */
+ * In all functions, `name` is the source's name, and the caller holds its lock. Errors are those of
+ * files and of calls to the node. */
 #ifndef FC_NODE_INGEST_HARVEST_REMOVED_TEXT_H
 #define FC_NODE_INGEST_HARVEST_REMOVED_TEXT_H
 

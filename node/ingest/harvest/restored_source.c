@@ -23,12 +23,15 @@ static enum fc_err store_restored(const struct fc_home *home, struct fc_source *
     enum fc_err err = fc_source_find(home, source->name, &stored);
     if (err != FC_OK)
         return err;
+    /* Only these checks set a pause reason, so a pause without one is the operator's. */
     const bool is_paused_by_operator = stored.paused && !stored.restored.pause_reason[0];
     stored.paused = source->paused = is_paused_by_operator || restored->pause_reason[0];
     stored.restored = *restored;
     return fc_source_write(home, &stored, false);
 }
 
+/* Sets the reason for the pause, or "" for none. `risks` are those that the reason names, which the
+ * operator accepts by resuming the source. */
 static void set_pause_reason(struct fc_source *source, unsigned risks, const char *reason)
 {
     struct fc_source_restored *restored = &source->restored;
@@ -113,6 +116,7 @@ enum fc_err fc_restored_source_compare(const struct fc_home *home, struct fc_cli
     else
         set_pause_reason(source, FC_RISK_DELETED,
                          "entries that may be its own were deleted since the backup");
+    /* The pause ends by itself if a harvest finds no risk. */
     source->restored.resumes_itself = true;
     return store_restored(home, source);
 }
@@ -146,7 +150,8 @@ static enum fc_err add_deleted_in_head(struct fc_unpack *in, fc_version since, f
     return err;
 }
 
-/* Finds entries that came and went after the backup, as far as this node has the history. */
+/* Adds the keys that the feed has deleted after version `since`, as far as this node has its
+ * history. This finds the entries that were both created and deleted after the backup. */
 static enum fc_err add_deleted_since(const struct fc_publisher *publisher, fc_version since,
                                      struct fc_harvest_keys *keys)
 {
@@ -168,35 +173,38 @@ static enum fc_err add_deleted_since(const struct fc_publisher *publisher, fc_ve
     return err;
 }
 
-/* Finds the absent keys that the feed has had, in public or as restricted offers. */
+/* `absent` holds the keys that the source would publish and the feed lacks. Adds to `deleted` those
+ * that the feed once had, as public entries or as restricted offers. `*is_certain` is false if the
+ * node lacks the reading key (FC_E_DENIED). */
 static enum fc_err find_deleted(const struct fc_ownership_request *request,
                                 const struct fc_harvest_keys *absent,
                                 struct fc_harvest_keys *deleted, bool *is_certain)
 {
     const struct fc_publisher *publisher = request->publisher;
     const struct fc_source *source = request->source;
-    struct fc_harvest_keys known = {0};
+    struct fc_harvest_keys former_keys = {0};
     struct fc_buf encrypted = {0};
     enum fc_err err = fc_client_encrypted_keys(publisher->client, &publisher->participant,
                                                absent->list, absent->count, &encrypted);
     *is_certain = err == FC_OK;
     if (err == FC_OK || err == FC_E_DENIED)
-        err = fc_source_keys_append(publisher->home, source->name, FC_SOURCE_BACKUP_KEYS, &known);
+        err = fc_source_keys_append(publisher->home, source->name, FC_SOURCE_BACKUP_KEYS,
+                                    &former_keys);
     if (err == FC_OK)
-        err = add_deleted_since(publisher, source->restored.version, &known);
-    fc_harvest_keys_sort(&known);
+        err = add_deleted_since(publisher, source->restored.version, &former_keys);
+    fc_harvest_keys_sort(&former_keys);
 
     /* A restricted offer is stored under an encrypted key. These correspond to `absent` by index;
      * there are none if the participant has no groups. */
     const struct fc_hash *encrypted_keys = (const void *)encrypted.data;
     for (size_t i = 0; i < absent->count && err == FC_OK; i++) {
         const bool was_restricted = i < encrypted.len / sizeof *encrypted_keys &&
-                                    fc_harvest_keys_have(&known, &encrypted_keys[i]);
-        if (was_restricted || fc_harvest_keys_have(&known, &absent->list[i]))
+                                    fc_harvest_keys_have(&former_keys, &encrypted_keys[i]);
+        if (was_restricted || fc_harvest_keys_have(&former_keys, &absent->list[i]))
             err = fc_harvest_keys_add(deleted, &absent->list[i]);
     }
     fc_harvest_keys_sort(deleted);
-    free(known.list);
+    free(former_keys.list);
     fc_buf_finish(&encrypted);
     return err;
 }

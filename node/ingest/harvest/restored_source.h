@@ -3,10 +3,13 @@
  * risks (enum fc_restore_risk): publishing what is now restricted, giving offers to a former group,
  * and bringing back deleted entries.
  *
- * The current feed is the only evidence of such changes, so the source is compared with it twice.
- * The first comparison ends the restore, and downloads nothing. If the source's entries have
- * changed, it is paused, but only until its first harvest, because the portal may have withdrawn
- * them itself. The second precedes publishing in each harvest, until one is complete.
+ * The current feed is the only evidence of such changes, so the source is compared with it at two
+ * points. The first is at the end of the restore, without a download. If entries of the source have
+ * been deleted or restricted, the source is paused. This pause is provisional, because the portal
+ * may have withdrawn those entries itself: the next harvest decides.
+ *
+ * The second point is in a harvest, after the download and before anything is published. That check
+ * is repeated in each harvest until one has read the whole source.
  *
  * Errors are those of files and of calls to the node. */
 #ifndef FC_NODE_INGEST_HARVEST_RESTORED_SOURCE_H
@@ -14,19 +17,22 @@
 
 #include "node/ingest/harvest/ownership.h"
 
-/* For a restore that no peer has confirmed: pauses the source if it publishes all that its
- * credential sees, and stores that. */
+/* Call this if no peer could confirm that the restored feed is current. Pauses and saves the source
+ * if it is set to make everything public that its token or password can read. */
 FC_MUST_USE enum fc_err fc_restored_source_pause_unconfirmed(const struct fc_home *home,
                                                              struct fc_source *source);
 
-/* The comparison at the end of a restore. Stores the source if it pauses it. */
+/* Runs the check at the end of a restore. Pauses and saves the source if its entries have changed
+ * since the backup. */
 FC_MUST_USE enum fc_err fc_restored_source_compare(const struct fc_home *home,
                                                    struct fc_client *client,
                                                    const struct fc_hash *participant,
                                                    struct fc_source *source);
 
-struct fc_restore_risks {            /* all zero: none */
-    bool is_certain;                 /* the node could open the participant's restricted offers */
+struct fc_restore_risks { /* all zero: none */
+    /* Whether the node could decrypt the participant's restricted offers. If not, an entry in
+     * `deleted` may only have become restricted. */
+    bool is_certain;
     struct fc_harvest_names deleted; /* the keys of deleted entries that it would bring back */
 };
 
@@ -39,8 +45,9 @@ FC_MUST_USE enum fc_err fc_restore_risks_find(const struct fc_ownership_request 
                                               const struct fc_ownership *ownership,
                                               struct fc_restore_risks *risks);
 
-/* Writes a clause such as "it would bring back 1 entry deleted since the backup", or "". Returns
- * the risks that it names, which are none of `ignored`. */
+/* Describes the risks in a clause such as "it would bring back 1 entry deleted since the backup",
+ * or writes "" if there are none. The risks in the bit mask `ignored` are left out. Returns the
+ * mask of the risks that were described. */
 unsigned fc_restore_risks_describe(const struct fc_restore_risks *risks,
                                    const struct fc_ownership *ownership, unsigned ignored,
                                    char out[FC_SOURCE_TEXT_BYTES]);

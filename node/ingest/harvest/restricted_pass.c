@@ -16,7 +16,8 @@ enum { NAMES_REPORTED = 20 };
 
 static const char state_file[] = "restricted_ledger";
 
-/* Filters the feed's entries: those in `keys` go to `names`, or the others to `foreign`. */
+/* The context of two visitors of the feed's entries. collect_selected adds the entries that are in
+ * `keys` to `names`. collect_foreign adds those that are not in `keys` to `foreign`. */
 struct selection {
     const struct fc_harvest_keys *keys;
     struct fc_harvest_keys *foreign;
@@ -62,6 +63,8 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
 {
     struct selection selection = {.keys = &pass->own_keys, .foreign = others};
     const struct fc_audience audience = {.group = fc_source_group(pass->source)};
+    /* Select the group only to test that the node can publish to it. FC_E_CLOSED means that the
+     * connection to the node was lost. */
     enum fc_err err = fc_audience_choose(publisher, &audience);
     if (err == FC_E_NOMEM || err == FC_E_CLOSED)
         return err;
@@ -76,7 +79,8 @@ enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
      * needs only if the source has some. */
     publisher->audience = (struct fc_audience){.is_public = pass->own_keys.count > 0,
                                                .otherwise = FC_AUDIENCE_PUBLIC_IF_NEW};
-    /* With a public audience, this lists all of the feed's restricted offers. */
+    /* This lists the restricted offers outside the publisher's audience. The audience is now the
+     * public, so it lists them all. */
     err = fc_held_for_others(publisher, collect_foreign, &selection);
     fc_harvest_keys_sort(others);
     return err;
@@ -89,6 +93,7 @@ static void report_entry_error(void *ctx, const char *name, const char *text)
         fc_report_note(errors->reporter, "%s: %s", name, text);
 }
 
+/* Reports the parser's warnings, a missing page, and the missing entries that were not deleted. */
 static void report_details(const struct fc_restricted_pass *pass,
                            const struct fc_reporter *reporter)
 {
@@ -110,10 +115,12 @@ static enum fc_err prepare_catalogue(struct fc_restricted_pass *pass,
     struct fc_download *download = &pass->crawl.download;
     struct fc_rdf *rdf = download->catalogue.rdf;
     enum fc_err err = FC_OK;
+    /* Only the harvester for dataspace connectors has `save_state`. */
     if (download->harvester->save_state)
         err = fc_offer_ids_keep_hashed(rdf, pass->folder, !harvest->dry_run);
     if (err != FC_OK)
         return err;
+    /* The last argument says whether the crawl is known to have delivered every record. */
     return fc_unnamed_keys_keep(harvest, &download->catalogue,
                                 !harvest->part && !pass->crawl.coverage.doubt[0]);
 }
@@ -127,8 +134,9 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
     struct fc_catalogue *catalogue = &crawl->download.catalogue;
     struct errors errors = {.reporter = &plan->publisher->reporter};
     struct fc_harvest_keys absent = {0};
-    /* Run the public pass's import again on the restricted keys: `mine` are those before it, and
-     * `now` receives those after it. `part` means that pages are missing. */
+    /* Set up an import like that of the public pass. `mine` holds the source's restricted keys
+     * before it, and `now` receives those after it. `absent` receives the keys that were not
+     * delivered. `part` means that pages are missing. */
     struct fc_harvest harvest = *plan;
     harvest.mine = &pass->own_keys;
     harvest.now = new_keys;
@@ -167,9 +175,10 @@ static enum fc_err collect_selected(void *ctx, const struct fc_message_entry *en
     return FC_OK;
 }
 
-/* Deletes the entries with these keys that `list` still finds. `list` enumerates the audience that
- * they had to leave (the public, or other groups), so these are the ones that were not republished
- * for their new audience. */
+/* Deletes the entries that were left behind when their audience changed. `list` enumerates the
+ * entries of the old audience, which is the public or other groups. An entry that was republished
+ * for its new audience is no longer among them. Any that is still there and is in `keys` is
+ * deleted. */
 static enum fc_err delete_remaining(
     struct fc_restricted_pass *pass, const struct fc_harvest *plan,
     const struct fc_harvest_keys *keys,
@@ -196,7 +205,9 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     if (pass->crawled)
         err = publish_to_group(pass, plan, &new_keys);
 
-    /* Entries of a former group are deleted once everything had its chance to move. */
+    /* Delete the source's offers that are still in a former group. That is safe only if all records
+     * were read, so that each could move to its new audience. For a source without a group, this
+     * depends on the public pass, and `plan->part` says that it read only a part. */
     const bool saw_all_records =
         group ? pass->crawled && !pass->crawl.coverage.partial : !plan->part;
     if (err == FC_OK && saw_all_records)

@@ -18,13 +18,14 @@ struct fc_restricted_pass { /* all zero is empty */
     const char *folder;                      /* of the source */
     struct fc_harvest_keys own_keys;         /* its restricted entries; the run updates them */
     struct fc_harvest_keys no_longer_public; /* its public entries that must not stay public */
+    /* The download with the source's token or password. The caller runs it, and sets `crawled`. */
     struct fc_private_crawl crawl;
     bool crawled;        /* `crawl` has records to publish */
-    bool group_unusable; /* the node refused the group, so they are withheld */
+    bool group_unusable; /* the node refused the group, so no record is published */
     /* Results. */
     struct fc_harvest_counts counts;
     struct fc_deletion_result deletion;
-    uint64_t bad_values; /* skipped or repaired */
+    uint64_t bad_values; /* the number of values that were skipped or repaired */
 };
 
 /* Reads the state of earlier harvests. The arguments are borrowed. Returns file errors. */
@@ -33,20 +34,23 @@ FC_MUST_USE enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass,
                                                 const struct fc_source *source, const char *folder);
 void fc_restricted_pass_finish(struct fc_restricted_pass *pass);
 
-/* Call before anything is published. Checks that the group can be used, allows the public pass to
- * replace this source's restricted offers with public entries, and adds the feed's other restricted
- * offers to the sorted `others`. Returns the errors of the node. */
+/* Prepares for the first pass, which publishes the public records. Call it before anything is
+ * published. It checks that the group can be used. It sets up `publisher` so that public entries
+ * may replace this source's restricted offers. It adds all other restricted offers of the feed to
+ * `others`, the sorted keys that the first pass must not write. Returns the errors of the node. */
 FC_MUST_USE enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
                                                    struct fc_publisher *publisher,
                                                    struct fc_harvest_keys *others);
 
-/* Call after the public pass, also for a source that no longer has a group. `plan` gives the
- * publisher, the limits, and in `others` the keys to leave alone. Returns the errors of the node
- * and of files. */
+/* Publishes the records to the group, and deletes the entries that are gone or have the wrong
+ * audience. Call it after the public pass, even for a source that no longer has a group. `plan`
+ * gives the publisher and the limit on deletions, and `plan->others` the keys to leave alone.
+ * Returns the errors of the node and of files. */
 FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
                                                const struct fc_harvest *plan);
 
-/* Replaces the message of a failed crawl if it may quote a record, and reports the original. */
+/* Call this when the crawl has failed with `err`. If the message in `error` may quote a private
+ * record, it is sent to `reporter`, and replaced with a general one that is safe to store. */
 void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
                                 const struct fc_reporter *reporter, enum fc_err err,
                                 struct fc_error *error);

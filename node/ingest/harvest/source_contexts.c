@@ -32,7 +32,7 @@ static enum fc_err extract_context(struct fc_span body, struct fc_buf *out)
     return fc_buf_check(out);
 }
 
-/* Replaces the file; after a failure `problem` says why. */
+/* Downloads a context to the file `path`. On failure, writes the reason to `problem`. */
 static void download_context(const struct fc_source_contexts *contexts, const char *url,
                              const char *path, char *problem, size_t size)
 {

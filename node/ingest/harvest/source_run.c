@@ -24,10 +24,11 @@
 #include "node/state/home/restored.h"
 #include "store/util/os/resident_budget.h"
 
-/* PASSES is the most harvests in a row that harvest_and_confirm runs. */
-enum { PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
+/* HARVESTS_MAX is the most harvests in a row that harvest_and_confirm runs. */
+enum { HARVESTS_MAX = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 
-/* Leaves room below 200 MB for the pages that are touched between two checks. */
+/* The budget for resident memory. A harvest should stay below 200 MB, and the margin is for the
+ * memory that is touched between two checks of the budget. */
 enum { RESIDENT_BYTES = 150 * 1024 * 1024 };
 
 struct fc_source_run {
@@ -36,6 +37,8 @@ struct fc_source_run {
     int lock;
 };
 
+/* Lets the protocol's harvester save its own state, such as a connector's offer ids. It is called
+ * before publishing, and again with `all_published` once the feed matches the whole source. */
 static enum fc_err save_harvester_state(const struct fc_harvest_work *work, bool all_published)
 {
     const struct fc_download *download = &work->download;
@@ -70,9 +73,13 @@ static enum fc_err publish_nothing(struct fc_harvest_work *work)
     return err;
 }
 
-/* Stores the digests by which the next harvest recognises a repeat. That is allowed only if the
- * entries depend on the pages alone, with no downloaded context, and all were published: none
- * failed, belongs to someone else (`elsewhere`) or came from this federation. */
+/* Stores the two hashes by which the next harvest recognises a repeat: one of the pages, and one of
+ * the entries that they left in the feed.
+ *
+ * The second is set to 0, which rules out a repeat, unless two conditions hold. The entries must
+ * depend on the pages alone, and not on a downloaded JSON-LD context. And every record must have
+ * been published: none failed, was left to another owner (`elsewhere`), or was skipped because it
+ * came from this federation. */
 static void record_digests(struct fc_harvest_work *work)
 {
     const struct fc_download *download = &work->download;
@@ -83,6 +90,7 @@ static void record_digests(struct fc_harvest_work *work)
     work->state.feed_digest =
         is_repeatable ? fc_harvest_memory_digest(&work->publisher, &work->new_keys, NULL) : 0;
     work->state.pages_digest = download->digest;
+    /* Note whether the conversion gave any warnings. */
     work->state.warned = fc_rdf_diagnostics_any(&download->catalogue.odds);
 }
 
@@ -100,7 +108,8 @@ static enum fc_err write_state(struct fc_harvest_work *work)
     else if (!work->coverage.changes_only || counts->failed == 0)
         fc_coverage_advance(&work->coverage, state, &work->download.catalogue.inventory,
                             started_ms);
-    /* Make the next harvest a complete one if a quota was full, or unowned entries remain. */
+    /* Make the next harvest a complete one if the node refused entries because a quota was full, or
+     * if the feed has entries that this source may have lost track of (unowned.c). */
     if (work->publisher.full[0] || work->unowned > 0)
         state->complete_ms = 0;
 
@@ -160,13 +169,16 @@ static enum fc_err harvest_public(struct fc_harvest_work *work)
     if (err == FC_OK)
         err = write_state(work);
 
-    /* If the private crawl or a context's download failed, the next harvest must not count as
-     * unchanged. */
+    /* Decide what the page cache keeps. If the crawl with the credential failed, or the download of
+     * a JSON-LD context did, this harvest's pages are discarded, so that the next does not count as
+     * unchanged. If the cache holds a history of changes, but the server cannot list changes
+     * reliably (`complete_only`), the whole cache is dropped. Otherwise the pages are recorded as
+     * processed. */
     if (err == FC_OK && (work->private_crawl_error.text[0] ||
                          fc_source_contexts_failed(&work->download.fetched_contexts)))
         err = fc_crawl_discard(&work->download.crawl);
     else if (err == FC_OK && work->download.harvester->keeps_pages &&
-             work->download.catalogue.inventory.complete_only) /* its history has gaps */
+             work->download.catalogue.inventory.complete_only)
         err = fc_crawl_forget(&work->download.crawl);
     else if (err == FC_OK)
         err = fc_crawl_commit(&work->download.crawl);
@@ -181,7 +193,8 @@ static enum fc_err harvest_once(struct fc_harvest_work *work)
     enum fc_err err = harvest_public(work);
     if (err == FC_OK && work->report.publisher)
         err = fc_work_publish_restricted(work);
-    /* A complete harvest ends the checks of a source that was restored from a backup. */
+    /* A complete harvest ends the checks of a source that was restored from a backup.
+     * `risks.is_certain` is set only if those checks ran, and could read the restricted offers. */
     if (err == FC_OK && work->risks.is_certain && !work->options->dry_run &&
         !fc_work_is_incomplete(work))
         err = fc_restored_source_end(work->home, work->source);
@@ -209,6 +222,7 @@ static void finish_work(struct fc_harvest_work *work)
     fc_harvest_names_finish(&work->deletion.kept);
 }
 
+/* Whether missing entries were kept that another harvest might prove to be gone. */
 static bool awaits_confirmation(const struct fc_deletion_result *deletion,
                                 const struct fc_coverage *coverage)
 {
@@ -223,8 +237,8 @@ static enum fc_err harvest_and_confirm(struct fc_harvest_work *work)
     const struct fc_harvest_work initial = *work;
     struct fc_harvest_counts *counts = &work->report.counts;
     enum fc_err err = harvest_once(work);
-    for (unsigned pass = 1; pass < PASSES && work->options->limited && !work->options->dry_run;
-         pass++) {
+    for (unsigned harvests = 1;
+         harvests < HARVESTS_MAX && work->options->limited && !work->options->dry_run; harvests++) {
         const struct fc_harvest_counts earlier = *counts;
         if (err != FC_OK ||
             !(awaits_confirmation(&work->deletion, &work->coverage) ||
@@ -234,8 +248,8 @@ static enum fc_err harvest_and_confirm(struct fc_harvest_work *work)
         *work = initial;
         err = harvest_once(work);
 
-        /* What earlier passes published is unchanged for this one, and must not be counted
-         * twice. */
+        /* The entries that the earlier harvests published are unchanged for this one, and must not
+         * be counted twice. */
         uint64_t published = earlier.fresh + earlier.changed;
         counts->unchanged -= published < counts->unchanged ? published : counts->unchanged;
         counts->fresh += earlier.fresh;
@@ -246,6 +260,8 @@ static enum fc_err harvest_and_confirm(struct fc_harvest_work *work)
     return err;
 }
 
+/* Harvests within the memory budget, and within the request limits for a source that a provider
+ * added in the browser. */
 static enum fc_err harvest_within_limits(struct fc_harvest_work *work)
 {
     struct fc_provider_harvest provider;
@@ -287,7 +303,9 @@ enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *sou
     struct fc_source stored;
     if (fc_source_find(home, source->name, &stored) == FC_OK)
         *source = stored;
-    if (options->dry_run) { /* it shows what the source would do if it were resumed */
+    /* A restore may have paused the source until the operator accepts the risks of its old
+     * settings. A dry run ignores that, to show what the source would do if it were resumed. */
+    if (options->dry_run) {
         source->restored.accepted_risks = FC_RISKS_ALL;
     } else if (source->restored.pause_reason[0] && !source->restored.resumes_itself) {
         close(fd);
@@ -343,7 +361,8 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
                                          .risks = &work->risks,
                                          .kept_reason = work->deletion.reason,
                                          .save_err = save_err};
-    if (!work->restricted.crawled) /* else they are in the group */
+    /* Report the private entries as hidden, unless they went to the source's group. */
+    if (!work->restricted.crawled)
         result->hidden = work->held_back.hidden;
     return err;
 }

@@ -13,13 +13,15 @@ struct fc_harvest_options {
      * the pages are the same. */
     bool scheduled;
     bool takes_over; /* take over entries that were published by hand */
-    /* Whether `deletes_max` was given, and whether it is a percentage. */
+    /* `limited` says that the operator gave `deletes_max`, the most entries that may be deleted.
+     * `percent` says that it is a percentage of the source's entries. */
     bool limited, percent;
     uint64_t deletes_max;
     struct fc_reporter reporter;
     void *ctx;
-    /* Opens a client and the publisher `as` (NULL: the operator), which the run disconnects. It is
-     * called only after the download, so that the store is not locked meanwhile. */
+    /* Connects to the node in order to publish with the feed key named `as`, or the operator's if
+     * that is NULL. The run disconnects `out`. It connects only when it needs the node, so that the
+     * store is not locked during the download. */
     enum fc_err (*connect)(void *ctx, const char *as, struct fc_publisher *out);
 };
 
@@ -27,11 +29,12 @@ struct fc_harvest_result { /* borrowed from the run */
     const char *problem;   /* why it failed, or what the operator may need to fix; "": nothing */
     bool unchanged;        /* the source has not changed, so there is no report */
     const struct fc_import_report *report;
-    /* The entries that only the source's credential sees, and those of which it sees more than the
-     * public does. Unlike the report, these keys are private. */
+    /* `hidden` lists the entries that the portal shows only with the source's token or password.
+     * `reduced` lists the public entries of which it then shows more. Unlike the report, these keys
+     * are private. */
     struct fc_harvest_names hidden, reduced;
-    const struct fc_ownership *ownership;
-    const struct fc_restore_risks *risks; /* of a restored source */
+    const struct fc_ownership *ownership; /* which keys the source had to leave alone */
+    const struct fc_restore_risks *risks; /* set if the source was restored from a backup */
     bool was_paused;                      /* those risks paused the source */
     const char *kept_reason;              /* why missing entries were not deleted */
     enum fc_err save_err; /* the result of writing the report and the source's state */
@@ -39,15 +42,15 @@ struct fc_harvest_result { /* borrowed from the run */
 
 struct fc_source_run;
 
-/* Locks the source and reads it again. The arguments are borrowed. Returns FC_E_DENIED if the node
- * was restored and must catch up first; FC_E_PROTECTED if the restore has paused the source;
- * FC_E_LOCKED if another process is harvesting it, or FC_E_NOMEM. */
+/* Locks the source, and reloads its settings into `source`. The arguments are borrowed. Returns
+ * FC_E_DENIED if the node was restored and must catch up first; FC_E_PROTECTED if the restore has
+ * paused the source; FC_E_LOCKED if another process is harvesting it, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
                                            const struct fc_harvest_options *options,
                                            struct fc_source_run **run);
 
-/* Harvests once and updates the source, which is saved unless this is a dry run. `contexts` is as
- * in struct fc_download. `result` is also set after an error. */
+/* Harvests once and updates the source, which is saved unless this is a dry run. `contexts` is the
+ * folder with the operator's JSON-LD contexts, or NULL. `result` is also set after an error. */
 FC_MUST_USE enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *contexts,
                                               struct fc_harvest_result *result);
 void fc_source_run_close(struct fc_source_run *run);
