@@ -19,6 +19,7 @@ bool fc_http_ruleset(struct fc_http_call *call, struct fc_ruleset **rules)
         fc_http_fail(call, 503, "RULES_UNUSABLE", "This node cannot load the rule set: %s.",
                      error.text);
     }
+    /* FC_E_MISSING means that the federation has no rule set, which is not an error. */
     return err == FC_OK || err == FC_E_MISSING;
 }
 
@@ -27,6 +28,7 @@ bool fc_http_validate(struct fc_http_call *call, const struct fc_judge_input *in
 {
     struct fc_ruleset *rules = NULL;
     enum fc_err err = FC_OK;
+    /* Create the validator, unless `out` has one from an earlier document. */
     if (!out->validator && !fc_http_ruleset(call, &rules))
         return false;
     if (rules) {
@@ -60,6 +62,8 @@ char *fc_http_validation_text(const struct fc_conformance *result,
 
     size_t len = (size_t)snprintf(out, LIST_BYTES, "The document %s the federation's rules",
                                   unchecked ? "cannot be checked against" : "does not conform to");
+    /* List as many items as fit. `results` may hold fewer than all violations. The 2 is for the
+     * separator and its space. */
     for (; shown < count && (unchecked || shown < result->result_count); shown++) {
         const char *text = unchecked ? result->detail : result->results[shown].problem;
         if (len + strlen(text) + 2 >= LIST_BYTES)

@@ -1,4 +1,5 @@
-/* The rule set in force, for handlers. */
+/* Lets HTTP handlers get the federation's current rule set (its SHACL shapes), and validate
+ * documents against it. */
 #ifndef FC_NODE_HTTP_SERVER_RULES_H
 #define FC_NODE_HTTP_SERVER_RULES_H
 
@@ -17,14 +18,15 @@ void fc_http_reply_ruleset_file(struct fc_http_call *call, const struct fc_rules
 /* The result of validating a document. Zero-initialise it, and free it with
  * fc_http_validation_finish. */
 struct fc_http_validation {
-    struct fc_document_validator
-        *validator; /* owns the result's memory; NULL if there is no rule set */
-    struct fc_hash rules;
+    /* Owns the memory of `result`. NULL if there is no rule set. */
+    struct fc_document_validator *validator;
+    struct fc_hash rules; /* the hash of the rule set that was used */
     struct fc_conformance result;
 };
 
-/* Validates a document on this thread. `out` is empty, or was filled earlier in the same handler.
- * Returns false if it has answered the call with an error. */
+/* Validates the document in `input`, on this thread. A handler may pass the same `out` for several
+ * documents, which reuses the validator and replaces the result. Returns false if it has answered
+ * the call with an error. A document that violates the rules is not an error. */
 bool fc_http_validate(struct fc_http_call *call, const struct fc_judge_input *input,
                       struct fc_http_validation *out);
 void fc_http_validation_finish(struct fc_http_validation *validation);

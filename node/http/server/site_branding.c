@@ -55,8 +55,8 @@ const struct fc_config_site *fc_site_config(const struct fc_http_call *call)
 
 struct fc_span fc_site_name(struct fc_http_call *call)
 {
-    const struct fc_held *held = NULL;
+    const struct fc_held *record = NULL;
     if (fc_http_begin_reading(call) == FC_OK)
-        held = fc_ledger_charter(fc_replica_ledger(call->replica), NULL);
-    return held ? held->charter.name : fc_span_str("fedcat");
+        record = fc_ledger_charter(fc_replica_ledger(call->replica), NULL);
+    return record ? record->charter.name : fc_span_str("fedcat");
 }

@@ -12,6 +12,7 @@ void fc_http_subrequest_add(struct fc_http_subrequest *request, const char *name
     fc_buf_append(&request->query, value, strlen(value) + 1);
 }
 
+/* Finds the GET route for the subrequest's path, and sets the subrequest's path parameters. */
 static const struct fc_http_route *find_route(struct fc_http_call *sub)
 {
     for (const struct fc_http_group *const *group = sub->server->setup.groups; *group; group++) {
@@ -48,7 +49,8 @@ static bool set_fields(struct fc_http_call *sub, const struct fc_buf *query)
     return true;
 }
 
-/* Hands over the open snapshots, which only one of the two calls uses at a time. */
+/* Hands over the store reader (`tools`), and the open snapshots of the public replica and of the
+ * caller's restricted offers (`views`). Only one of the two calls uses them at a time. */
 static void pass_snapshots(const struct fc_http_call *from, struct fc_http_call *to)
 {
     to->tools = from->tools;

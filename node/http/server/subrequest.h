@@ -1,5 +1,6 @@
-/* Subrequests: a handler runs one of the server's own GET routes, as its caller and in its
- * snapshot. This lets another protocol be an adapter over /v1. */
+/* Subrequests: a handler runs one of the server's own GET routes internally, and gets its response.
+ * The subrequest has the same caller and the same snapshot of the replica as the outer request.
+ * This lets another protocol be implemented on top of the /v1 API. */
 #ifndef FC_NODE_HTTP_SERVER_SUBREQUEST_H
 #define FC_NODE_HTTP_SERVER_SUBREQUEST_H
 
@@ -14,11 +15,13 @@ struct fc_http_subrequest {
 void fc_http_subrequest_add(struct fc_http_subrequest *request, const char *name,
                             const char *value);
 
-/* Returns the status, and replaces `body` with the uncompressed response; that of an error is a
- * problem (RFC 9457). Frees the request's query, and leaves `call` unanswered.
+/* Runs the subrequest and returns its HTTP status. `body` is replaced with the uncompressed
+ * response, which for an error is a problem document (RFC 9457). Frees the request's query, and
+ * leaves `call` unanswered.
  *
- * The path must be that of an FC_HTTP_READER route that replies at once. The route of `call` must
- * be for readers too, and have FC_HTTP_VIEWS if that one has: its access check stands for both. */
+ * The target route must reply without waiting. It gets no access check of its own, so both it and
+ * the route of `call` must be FC_HTTP_READER routes. If the target has FC_HTTP_VIEWS, the route of
+ * `call` must have that flag too. */
 unsigned fc_http_subrequest_run(struct fc_http_call *call, struct fc_http_subrequest *request,
                                 struct fc_buf *body);
 

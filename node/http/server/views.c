@@ -17,7 +17,7 @@ static void reply_views_unavailable(struct fc_http_call *call, enum fc_err err)
                  err == FC_E_AGAIN ? "they are being decrypted and indexed" : fc_err_text(err));
 }
 
-/* The access check has identified the caller on these routes. */
+/* On a route with FC_HTTP_VIEWS, the access check has already filled in `call->identity`. */
 bool fc_http_is_reader(const struct fc_http_call *call)
 {
     return (call->route->flags & FC_HTTP_VIEWS) && call->identity.caller.reads_for_count > 0;
@@ -27,10 +27,11 @@ bool fc_http_readable(struct fc_http_call *call, struct fc_readable *readable)
 {
     const struct fc_caller *caller = &call->identity.caller;
     *readable = (struct fc_readable){.replica = fc_http_replica(call)};
+    /* fc_http_replica has answered the call if it returned NULL. */
     if (!readable->replica || !fc_http_is_reader(call))
         return readable->replica != NULL;
 
-    call->touched_views = true;
+    call->touched_views = true; /* makes the response private */
     if (!call->has_views) {
         enum fc_err err =
             fc_private_snapshot_begin(call->server->setup.private_views, readable->replica,

@@ -33,9 +33,9 @@ struct fc_http_loop {
     struct fc_http_loops *pool;
     struct MHD_Daemon *server;
     struct fc_thread thread;
-    atomic_bool ended;
+    atomic_bool stop_requested;
     int epoll_fd; /* libmicrohttpd's; readable when it has work */
-    int wake_fd;
+    int wake_fd;  /* an eventfd with which other threads interrupt poll() */
     uint32_t connections_max;
     /* Protected by the shared mutex: */
     uint32_t load;               /* its connections, including newly assigned ones */
@@ -121,6 +121,7 @@ static bool accept_connections(struct fc_http_loop *self)
             return errno != EMFILE && errno != ENFILE && errno != ENOBUFS;
         loop->load++;
         assigned->count++;
+        /* If the list was not empty, that loop has been woken already. */
         if (assigned->count == 1 && loop != self)
             fc_http_loop_wake(loop);
     }
@@ -166,6 +167,8 @@ static int run_once(struct fc_http_loop *loop, struct pollfd fds[POLL_COUNT])
     uint32_t open_count = count_connections(loop);
     pthread_mutex_lock(&loop->pool->mutex);
     loop->load = open_count + (uint32_t)loop->assigned.count;
+    /* poll() ignores a descriptor of -1, so a loop that cannot accept is not woken by new
+     * clients. */
     fds[POLL_LISTENER].fd = has_capacity(loop) && can_accept ? loop->pool->listen_fd : -1;
     pthread_mutex_unlock(&loop->pool->mutex);
 
@@ -180,7 +183,7 @@ static void *run_loop(void *arg)
     struct pollfd fds[POLL_COUNT] = {[POLL_MHD] = {.fd = loop->epoll_fd, .events = POLLIN},
                                      [POLL_WAKEUP] = {.fd = loop->wake_fd, .events = POLLIN},
                                      [POLL_LISTENER] = {.fd = -1, .events = POLLIN}};
-    while (!atomic_load(&loop->ended)) {
+    while (!atomic_load(&loop->stop_requested)) {
         eventfd_t count;
         if (fds[POLL_WAKEUP].revents)
             (void)eventfd_read(loop->wake_fd, &count); /* reset before doing the work it signals */
@@ -214,7 +217,7 @@ void fc_http_loops_destroy(struct fc_http_loops *loops)
         return;
     for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
         if (loop->thread.started) {
-            atomic_store(&loop->ended, true);
+            atomic_store(&loop->stop_requested, true);
             fc_http_loop_wake(loop);
             fc_thread_join(&loop->thread);
         }

@@ -16,14 +16,15 @@
 
 #include "store/util/err.h"
 
-struct fc_http_loops;
-struct fc_http_loop; /* a thread with its own MHD daemon */
+struct fc_http_loops; /* the pool of all loops */
+struct fc_http_loop;  /* a thread with its own MHD daemon */
 
 /* Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_http_loops_create(struct fc_http_loops **loops);
 
-/* Takes ownership of a struct MHD_Daemon created with MHD_USE_EPOLL, MHD_USE_NO_LISTEN_SOCKET and
- * no thread. On failure, stops it and returns FC_E_NOMEM. */
+/* Adds a loop for `server`, and takes ownership of it. `server` is a struct MHD_Daemon created with
+ * MHD_USE_EPOLL, MHD_USE_NO_LISTEN_SOCKET and no thread. On failure, stops it and returns
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server,
                                           uint32_t connections_max);
 
@@ -38,7 +39,8 @@ void fc_http_loops_destroy(struct fc_http_loops *loops);
 /* The loop that serves a libmicrohttpd connection. */
 struct fc_http_loop *fc_http_loop_of(const struct fc_http_loops *loops, void *connection);
 
-/* Call after resuming a connection on another thread, which libmicrohttpd may have missed. */
+/* Wakes the loop's thread. Call this after resuming one of its connections from another thread,
+ * because libmicrohttpd may not notice that by itself. */
 void fc_http_loop_wake(struct fc_http_loop *loop);
 
 #endif

@@ -20,9 +20,10 @@ static bool is_write_with_access(const struct fc_http_call *call, enum fc_http_a
     return call->method != FC_HTTP_GET && (call->route->flags & FC_HTTP_ACCESS_MASK) == access;
 }
 
-/* Whether a parameter's name looks like a mistake for "for": one of the words below, or at most one
- * typing error away. Its value is then meant as a group, even if it is "public". Only letters
- * count, in lower case, so that "for[]" and an "&amp;for" from HTML are recognised too. */
+/* Whether a parameter's name looks like a mistake for "for". It does if it is one of the words
+ * below, or at most one typing error away from "for". Such a parameter is refused whatever its
+ * value. Only the letters are compared, in lower case, so that "for[]" and an "&amp;for" from HTML
+ * are recognised too. */
 static bool resembles_for(struct fc_span name)
 {
     static const char *const words[] = {"group",  "groups", "forgroup", "groupname",
@@ -47,6 +48,8 @@ static void refuse_parameter(struct fc_http_call *call, struct fc_span name)
 bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name,
                                       struct fc_span value)
 {
+    /* Besides near misses of "for", this catches parameters whose name and value ask for secrecy,
+     * such as "public=false". */
     if (fc_span_eq(name, fc_span_str("for")) ||
         !(resembles_for(name) || fc_audience_asks_secrecy(fc_audience_label_of(name), value)))
         return false;
@@ -91,6 +94,7 @@ static bool refuse_mistakes(struct fc_http_call *call)
     for (size_t i = 0; i < call->field_count; i++) {
         const struct fc_span name = call->fields[i].name, value = call->fields[i].value;
         bool is_public;
+        /* A valid value is taken to be false if the request's audience is not public. */
         const bool is_public_false =
             fc_span_eq(name, fc_span_str("public")) && fc_http_parse_bool(value, &is_public) &&
             is_write_with_access(call, FC_HTTP_PUBLISHER) && !call->audience.is_public;
@@ -116,6 +120,7 @@ void fc_http_check_write_query(struct fc_http_call *call)
         fc_http_fail(call, 400, "QUERY", "%s", problem);
         return;
     }
+    /* If a group is named, the offer is restricted anyway, so look-alike parameters do no harm. */
     if ((!audience->group[0] && refuse_mistakes(call)) ||
         !fc_http_query_bool(call, "public", &audience->is_public))
         return;
@@ -184,8 +189,9 @@ void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_the
     const struct fc_caller *caller = fc_http_caller(call);
     struct fc_buf arguments = {0};
 
-    /* `asker` tells the daemon the caller's rights: a stranger may change nothing, and only an
-     * owner may edit, move or delete restricted offers. */
+    /* `asker` tells the daemon the caller's rights. A stranger may change nothing. An owner is a
+     * publisher who may also read the participant's restricted offers, and only an owner may edit,
+     * move or delete those. */
     if (!fc_caller_publishes(caller, &write.participant))
         write.asker = FC_ASKER_STRANGER;
     else if (fc_caller_reads(caller, &write.participant))
@@ -193,6 +199,7 @@ void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_the
     else
         write.asker = FC_ASKER_PUBLISHER;
 
+    /* The requested audience matters only if the write contains a document. */
     write.audience = (struct fc_audience){.otherwise = write.audience.otherwise};
     if (write.content_count > 0) {
         const struct fc_api_audience *requested = fc_http_audience(call);

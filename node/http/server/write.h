@@ -1,7 +1,8 @@
-/* How a route changes a feed. The audience of a write is who may read it: everyone, or one group
- * ("for=GROUP"). Before a publisher's route runs, the server reads the audience, and refuses
- * parameters that look like a failed attempt to restrict the offer, which would otherwise become
- * public. */
+/* How a route changes a feed, and how the request says who may read the new document.
+ *
+ * That "audience" is either everyone ("public=true") or one group ("for=GROUP"). A new document is
+ * public by default, so a mistake such as "group=partners" would publish a confidential offer. The
+ * server therefore refuses parameters that look like a failed attempt to restrict the offer. */
 #ifndef FC_NODE_HTTP_SERVER_WRITE_H
 #define FC_NODE_HTTP_SERVER_WRITE_H
 
@@ -12,7 +13,8 @@
 /* How much of a parameter's name an error message quotes. */
 enum { FC_HTTP_QUOTED_NAME_BYTES = 40 };
 
-struct fc_api_audience { /* all zero: the request names none */
+/* The audience that a request names. It is all zero if the request names none. */
+struct fc_api_audience {
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1];
     bool is_public;
 };
@@ -25,7 +27,8 @@ const struct fc_api_audience *fc_http_audience(struct fc_http_call *call);
 void fc_http_resulting_group(struct fc_http_call *call, struct fc_span former,
                              char out[FC_RESTRICTED_NAME_BYTES_MAX + 1]);
 
-/* Answers 400 and returns true if a client that sends this parameter probably meant "for". */
+/* Checks one query parameter. If it looks like a failed attempt to restrict the offer, answers 400
+ * and returns true. */
 bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name,
                                       struct fc_span value);
 
@@ -33,8 +36,9 @@ bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span 
  * that preview or schedule a publication; fc_http_write calls it for the others. */
 bool fc_http_refuse_public_false(struct fc_http_call *call);
 
-/* Asks the daemon to make the change in the caller's name, and continues with `then` as fc_http_ask
- * does. The handler sets only `otherwise` in `write.audience`; the rest comes from the request. */
+/* Asks the daemon thread to make the change in the caller's name, and calls `then` with its
+ * response. In `write.audience`, the handler sets only `otherwise`, which says what happens if the
+ * request names no audience. The other members are filled in from the request. */
 void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_then *then);
 
 /* Reads and checks the audience. The server calls this before the handler; it may answer the call

@@ -1,4 +1,8 @@
-/* A position in the arrival log as text: the cursor of /v1/changes. */
+/* Formats the cursor with which a client of /v1/changes continues where it left off.
+ *
+ * The cursor is a position in the arrival log, where the replica lists what it has received, in
+ * order. The index counts those arrivals. The epoch is a random number that identifies the log. It
+ * changes when the store is restored or repaired, so that outdated cursors can be recognised. */
 #ifndef FC_NODE_HTTP_V1_CURSOR_H
 #define FC_NODE_HTTP_V1_CURSOR_H
 

@@ -10,7 +10,7 @@ enum { FILES_PAGE_MAX = 10000 };
 struct request {
     struct fc_span key;
     struct fc_hash key_hash, participant;
-    struct fc_files_position after;
+    struct fc_files_position after; /* where the previous page ended */
     uint64_t limit;
     bool with_rows;   /* add each file's labelled rows for display */
     unsigned holders; /* the number of feeds that have the key */
@@ -80,6 +80,8 @@ static bool choose_feed(struct fc_http_call *call, struct request *request)
     return err == FC_OK && request->holders == 1;
 }
 
+/* Reads the entry's document, and sets `request->from`. An entry that is hidden because its feed
+ * was frozen counts as missing. */
 static enum fc_err read_content(struct fc_http_call *call, struct request *request,
                                 struct fc_buf *content)
 {
@@ -101,6 +103,8 @@ static enum fc_err read_content(struct fc_http_call *call, struct request *reque
     return fc_replica_content(request->from, &request->participant, &request->key_hash, content);
 }
 
+/* Writes one page of the dataset's files. A large dataset is split over several entries, which
+ * `files.read` loads from the same feed. */
 static enum fc_err write_files(struct fc_json *json, const struct request *request,
                                struct fc_span content, const struct fc_row_reader *reader)
 {
@@ -117,6 +121,7 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
     if (request->with_rows)
         fc_files_with_rows(&files, reader);
 
+    /* The extras are what other entries add to the document: linked statements and attestations. */
     enum fc_err err =
         fc_offer_extras_get(request->from, &request->participant, &request->key_hash, &extras);
     files.extras = fc_offer_extras_view(&extras);

@@ -44,8 +44,9 @@ static enum fc_err query_service(const struct fc_own_feed *feed, enum fc_verb ve
     fc_buf_finish(&request);
     fc_buf_finish(arguments);
 
-    /* FC_E_AGAIN means that an entry has not arrived, but callers would take it for the end of a
-     * time slice. */
+    /* From the service, FC_E_AGAIN means that an entry has not reached this node yet. But our
+     * callers use that code to pause a long listing and resume it, so it is replaced with
+     * another. */
     if (response_code == FC_E_AGAIN)
         response_code = FC_E_CLOSED;
     if (err != FC_OK)

@@ -1,7 +1,8 @@
-/* A provider's own restricted offers and groups, for the routes that write and edit them. A
- * restricted offer is stored encrypted, under another key than its real one. These functions
- * decrypt it with the participant's reading key, so their results may be shown only to a caller who
- * may read that participant's restricted offers. */
+/* A provider's own restricted offers and groups, for the routes that write and edit them.
+ *
+ * A restricted offer has two entry keys: its real one, and the one under which its encrypted form
+ * is stored in the feed. These functions decrypt offers with the participant's reading key, so
+ * their results may be shown only to a caller who may read that participant's restricted offers. */
 #ifndef FC_NODE_HTTP_V1_OWN_OFFERS_H
 #define FC_NODE_HTTP_V1_OWN_OFFERS_H
 
@@ -40,12 +41,14 @@ FC_MUST_USE enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed,
                                            const struct fc_hash *after, fc_own_offer_visit *each,
                                            void *ctx);
 
-/* Reads the next page of an export, which then points into `storage`. Returns FC_E_MISSING if the
- * node lacks the reading key. */
+/* Reads the next page of an export of the restricted offers, and advances the cursor in `export`.
+ * The page is returned in `export`, and points into `storage`. Returns FC_E_MISSING if the node
+ * lacks the reading key. */
 FC_MUST_USE enum fc_err fc_own_feed_export(const struct fc_own_feed *feed,
                                            struct fc_own_export *export, struct fc_buf *storage);
 
-/* Visits the names of the groups, the built-in one first. */
+/* Visits the names of the participant's groups. The first is "members", the built-in group of all
+ * current members. */
 FC_MUST_USE enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
                                            void (*each)(void *ctx, struct fc_span name), void *ctx);
 
