@@ -1,7 +1,9 @@
 /* The erasure schedule of a node, kept in HOME/erasure.json so that it survives restarts.
  *
- * A pass (fedcat erase) removes all text that was deleted or withheld before it began. The next one
- * is due after half of the configured time, which leaves the other half for retries. */
+ * Text that was deleted or taken down lingers in the home's files. An erasure pass (fedcat erase)
+ * removes all such text from before the pass began. The setting `erase_within` says how long the
+ * text may stay. The next pass is due after half of that time, which leaves the other half for
+ * retries. */
 #ifndef FC_NODE_STATE_ERASURE_ERASURE_H
 #define FC_NODE_STATE_ERASURE_ERASURE_H
 
@@ -26,6 +28,8 @@ FC_MUST_USE enum fc_err fc_erasure_write(const struct fc_home *home,
 
 /* The configured `erase_within`, or the default if the configuration cannot be read. */
 uint64_t fc_erasure_within_ms(const struct fc_home *home);
+/* Whether a pass should run now: the last one was incomplete, or half of `within_ms` has gone
+ * by. */
 bool fc_erasure_is_due(const struct fc_erasure *erasure, uint64_t within_ms, uint64_t now_ms);
 
 /* Whether text may have stayed on the disk for longer than `within_ms`. */

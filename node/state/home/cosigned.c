@@ -55,6 +55,7 @@ bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_reco
 {
     const struct fc_held *in_force = fc_ledger_charter(ledger, NULL);
     union fc_record_any *body = calloc(1, sizeof *body);
+    /* Certificates have a body of their own. All other decisions share the body `governed`. */
     bool current = in_force && body && fc_record_read_body(record, body) == FC_OK &&
                    fc_hash_eq(&in_force->record.hash, record->type == FC_RECORD_CERTIFICATE
                                                           ? &body->certificate.charter
@@ -130,6 +131,7 @@ enum fc_err fc_cosigned_check(const struct fc_home *home, const struct fc_ledger
     struct fc_buf valid = {0};
     if (!fc_record_is_governed(record->type))
         return FC_E_ARG;
+    /* The federation's id is the hash of its first charter. */
     if (!first_charter || !fc_hash_eq(&record->federation, &first_charter->record.hash))
         return FC_E_FEDERATION;
 

@@ -1,5 +1,7 @@
-/* Partly signed records that circulate among governors: merging copies, and checking those received
- * over HTTP, which are stored with the applications (node/state/home/applications.h). */
+/* Partly signed records. A decision of the governors, such as a certificate, revocation or
+ * takedown, circulates among them until it has enough signatures. This module merges the signatures
+ * of two copies, and checks copies that arrive over HTTP. The "pending copy" is the one that this
+ * node already keeps in HOME/applications (node/state/home/applications.h). */
 #ifndef FC_NODE_STATE_HOME_COSIGNED_H
 #define FC_NODE_STATE_HOME_COSIGNED_H
 
@@ -19,10 +21,13 @@ bool fc_cosigned_is_settled(const struct fc_ledger *ledger, const struct fc_reco
  * them. */
 bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_record *record);
 
-/* Checks a submitted record, which a current governor must have signed, and appends it merged with
- * the pending copy's signatures. Errors: FC_E_KNOWN if it adds nothing; FC_E_ARG if it is not for
- * governors or needs no more signatures; FC_E_STALE if it is not under the current charter;
- * FC_E_FORMAT, FC_E_FEDERATION, FC_E_SIGNATURE, FC_E_IO, FC_E_NOMEM. */
+/* Checks a submitted record, which at least one current governor must have signed. Appends the
+ * record to `out`, with its valid signatures and those of the pending copy. Stores nothing.
+ *
+ * Returns FC_E_KNOWN if the record adds no signature, and FC_E_STALE if it does not name the
+ * current charter. Returns FC_E_ARG if it is not a decision of the governors, or needs no more
+ * signatures. Also fails with FC_E_FORMAT, FC_E_FEDERATION, FC_E_SIGNATURE, FC_E_IO or
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_cosigned_check(const struct fc_home *home,
                                           const struct fc_ledger *ledger,
                                           const struct fc_record *record, struct fc_buf *out);

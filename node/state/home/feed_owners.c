@@ -49,7 +49,9 @@ static enum fc_err rebuild_index(struct fc_feed_owners *owners, const struct fc_
     return err;
 }
 
-/* Replaced keys stay in the table, because a lookup checks each candidate. */
+/* Adds the feed keys of the participants that have changed since the last call, and advances
+ * `owners->seen`. Replaced keys stay in the table, which is harmless because a lookup checks each
+ * candidate against the ledger. */
 static enum fc_err update_index(struct fc_feed_owners *owners, const struct fc_ledger *ledger)
 {
     struct fc_ledger_updates updates;
@@ -62,11 +64,13 @@ static enum fc_err update_index(struct fc_feed_owners *owners, const struct fc_l
         struct fc_participant member;
         if (fc_ledger_participant(ledger, &updates.list[i].participant, &member) != FC_OK)
             continue;
+        /* If another participant already has a key with this hash, rebuild the index. That keeps
+         * the owners of a shared key in order of id. */
         struct fc_hash_probe probe = fc_hash_table_probe(&owners->table, hash_of_key(&member));
         if (!fc_hash_probe_next(&probe))
             err = add_owner(owners, &member);
         else if (!fc_hash_eq(&owners->ids[probe.value], &member.id))
-            return rebuild_index(owners, ledger); /* keeps the owners of one key sorted by id */
+            return rebuild_index(owners, ledger);
     }
     return err;
 }

@@ -9,6 +9,8 @@ bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *repli
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     struct fc_participant owner;
     struct fc_feed feed;
+    /* The first test is a shortcut that rules out almost every participant. The last one reads the
+     * feed's stored state, even if the feed is hidden because its head is no longer accepted. */
     if (!fc_ledger_has_foreign_keys(ledger, participant) ||
         fc_ledger_participant(ledger, participant, &owner) != FC_OK ||
         fc_replica_feed_kept(replica, participant, &feed) != FC_OK)
@@ -21,7 +23,7 @@ bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *repli
     if (fc_key_eq(&signer->certificate.feed_key, &owner.certificate->certificate.feed_key))
         return false; /* the current key signed the head */
     if (fc_ledger_imposes(ledger, &signer->certificate) == FC_IMPOSED_NOTHING)
-        return false;
+        return false; /* the participant chose the key that signed the head */
     return !home || fc_mark_find(home, FC_MARK_ADOPTED, feed.certificate.b) != FC_OK;
 }
 

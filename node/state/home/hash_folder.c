@@ -86,6 +86,7 @@ static enum fc_err write_path(const struct fc_home *home, char *path, struct fc_
         return FC_E_NOMEM;
 
     enum fc_err err = FC_OK;
+    /* For each slash after the home's own path, cut the path there and create that folder. */
     char *slash = strchr(path + strlen(home->path) + 1, '/');
     while (slash && err == FC_OK) {
         *slash = 0;

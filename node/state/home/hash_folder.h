@@ -10,6 +10,17 @@ struct fc_hash_folder {
     const char *path, *suffix; /* `path` is relative to the home */
 };
 
+/* The folders all belong to the work that waits for governors (node/state/pending):
+ *
+ * applications: applications and partly signed records that arrived over HTTP.
+ * receipts: when each application first arrived.
+ * dropped: an empty file for each record that this node has discarded.
+ * drafts: proposed charters that still lack signatures.
+ * outbox: an empty file for each fully signed record that is yet to be forwarded.
+ * destinations: the delivery state of each place that records are forwarded to.
+ * declines: governors' signed refusals.
+ * hosting: users' applications to be hosted on this node.
+ * contacts: how to reach each applicant. */
 extern const struct fc_hash_folder fc_folder_applications, fc_folder_receipts, fc_folder_dropped,
     fc_folder_drafts, fc_folder_outbox, fc_folder_destinations, fc_folder_declines,
     fc_folder_hosting, fc_folder_contacts;

@@ -48,14 +48,16 @@ const char *fc_key_reason_text(enum fc_key_reason reason)
     return reasons[reason].text;
 }
 
+/* A feed key file in this home. */
 struct local_key {
     struct fc_key key; /* must be first, for fc_compare_keys; zero if unreadable */
     size_t index;      /* position in the list of key names */
     char *path;
     bool sealed;                 /* protected by a passphrase */
-    struct fc_participant owner; /* without a certificate if none names the key */
-    /* Whether this is the owner's current feed key, and whether that key is in this home. */
-    bool current, successor_here;
+    struct fc_participant owner; /* its `certificate` is NULL if no certificate names the key */
+    /* `current` is set if this is the owner's current feed key. `current_key_is_here` is set if any
+     * file in this home has the owner's current key. */
+    bool current, current_key_is_here;
 };
 
 static int compare_indexes(const void *a, const void *b)
@@ -83,7 +85,7 @@ static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, 
         const struct fc_key *current = &owner.certificate->certificate.feed_key;
         local->owner = owner;
         local->current = fc_key_eq(current, &local->key);
-        local->successor_here =
+        local->current_key_is_here =
             bsearch(current, keys, count, sizeof *keys, fc_compare_keys) != NULL;
     }
 }
@@ -117,6 +119,8 @@ static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
     return behind ? FC_KEY_REASON_FEED_BEHIND : FC_KEY_REASON_NONE;
 }
 
+/* Returns the first reason why the key cannot sign. A key without an owner is not reported, and
+ * neither is an old key whose replacement is in this home. */
 static enum fc_key_reason diagnose(const struct fc_home *home, struct fc_replica *replica,
                                    const struct local_key *local)
 {
@@ -125,7 +129,7 @@ static enum fc_key_reason diagnose(const struct fc_home *home, struct fc_replica
         return FC_KEY_REASON_UNREADABLE;
     if (!local->owner.certificate)
         return FC_KEY_REASON_NONE;
-    if (!local->current && local->successor_here)
+    if (!local->current && local->current_key_is_here)
         return FC_KEY_REASON_NONE;
     if (!local->current) {
         const struct fc_certificate *certificate = &local->owner.certificate->certificate;
@@ -171,7 +175,8 @@ static bool is_gone(const struct fc_home *home, const struct local_key *keys, si
     return err == FC_E_MISSING || (err == FC_OK && !fc_key_eq(&file.public_key, &trace->key));
 }
 
-/* Reports the members' feed keys that this home once had. `keys` must be sorted by key. */
+/* Reports the members' current feed keys that this home once had and has lost. A trace is the name
+ * and public key of a key that has signed here. `keys` must be sorted by key. */
 static enum fc_err visit_missing(const struct fc_home *home, const struct fc_ledger *ledger,
                                  const struct local_key *keys, size_t count,
                                  void (*visit)(void *ctx, const struct fc_key_problem *problem),
@@ -206,6 +211,7 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
     struct local_key *keys = calloc(count + 1, sizeof *keys);
     err = keys ? read_keys(home, names, keys, count) : FC_E_NOMEM;
     if (err == FC_OK) {
+        /* Sort by key for the binary searches, and then restore the order of `names`. */
         qsort(keys, count, sizeof *keys, fc_compare_keys);
         find_owners(fc_replica_ledger(replica), keys, count);
         qsort(keys, count, sizeof *keys, compare_indexes);

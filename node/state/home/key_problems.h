@@ -9,15 +9,15 @@
 /* Why a key cannot sign. The numeric values are sent over the control socket. */
 enum fc_key_reason {
     FC_KEY_REASON_NONE,
-    FC_KEY_REASON_UNREADABLE,
-    FC_KEY_REASON_REPLACED,
-    FC_KEY_REASON_CONTESTED,
-    FC_KEY_REASON_NO_COUNTER,
-    FC_KEY_REASON_COUNTER_BEHIND,
-    FC_KEY_REASON_FEED_BEHIND,
-    FC_KEY_REASON_SEALED,
-    FC_KEY_REASON_IMPOSED,
-    FC_KEY_REASON_MISSING,
+    FC_KEY_REASON_UNREADABLE, /* the key file cannot be read */
+    FC_KEY_REASON_REPLACED,   /* the participant now has another key, which is not here */
+    FC_KEY_REASON_CONTESTED,  /* the key signed two versions with the same number */
+    FC_KEY_REASON_NO_COUNTER, /* its counter, which records what it last signed, is unreadable */
+    FC_KEY_REASON_COUNTER_BEHIND, /* the feed has a head that was not signed here */
+    FC_KEY_REASON_FEED_BEHIND,    /* the store lacks heads that the key has signed */
+    FC_KEY_REASON_SEALED,         /* the key needs a passphrase */
+    FC_KEY_REASON_IMPOSED,        /* the governors gave the feed to another key (foreign_heads.h) */
+    FC_KEY_REASON_MISSING,        /* the key has signed here, but its file is gone */
 };
 
 enum { FC_KEY_REASON_COUNT = FC_KEY_REASON_MISSING + 1 };

@@ -1,6 +1,7 @@
 /* Remembers which feed keys a home has had, so that the loss of one is noticed. A key leaves two
- * traces: its signing counter, and an item in HOME/feed-keys.json, where the running node lists the
- * keys that have signed here. */
+ * traces. One is its signing counter, the file beside the key that records what it last signed. The
+ * other is an item in HOME/feed-keys.json, where the running node lists the keys that have signed
+ * here. */
 #ifndef FC_NODE_STATE_HOME_KEY_TRACES_H
 #define FC_NODE_STATE_HOME_KEY_TRACES_H
 

@@ -67,6 +67,7 @@ uint64_t fc_lapsed_count(const struct fc_home *home, const struct fc_ledger *led
     if (fc_ledger_lapsed(ledger, &lapsed) != FC_OK)
         return 0;
     uint64_t count = lapsed.count;
+    /* fc_carry_contains serves here as a search in a sorted list of hashes. */
     if (count > 0 && fc_lapsed_read_dismissed(home, &dismissed) == FC_OK)
         for (size_t i = 0; i < lapsed.count; i++)
             if (fc_carry_contains(fc_buf_span(&dismissed), &lapsed.list[i]->record.hash))

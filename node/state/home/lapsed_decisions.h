@@ -1,6 +1,7 @@
-/* A decision of the governors lapses when a new charter does not carry it over
- * (store/core/ledger/lapse.h). Governors then either sign it again or dismiss it. HOME/dismissed
- * holds the hashes of those that were dismissed on this node, one a line. */
+/* A new charter lists the governors' earlier decisions (certificates, revocations and takedowns)
+ * that stay in force. A decision that it omits "lapses" (store/core/ledger/lapse.h). Governors then
+ * either sign the decision again, or dismiss it so that it is no longer reported. HOME/dismissed
+ * holds the hashes of those that were dismissed on this node, one on each line. */
 #ifndef FC_NODE_STATE_HOME_LAPSED_DECISIONS_H
 #define FC_NODE_STATE_HOME_LAPSED_DECISIONS_H
 

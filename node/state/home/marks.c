@@ -10,6 +10,7 @@
 
 const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MARK_NAME_BYTES])
 {
+    /* The names are in the order of enum fc_mark. */
     static const char *const names[] = {"exported", "stolen",  "unlisted",  "unconfirmed",
                                         "moved",    "adopted", "confirmed", "governs"};
     char hex[65];

@@ -7,14 +7,19 @@
 
 enum fc_mark {
     FC_MARK_EXPORTED, /* on a public key: its secret was exported or imported */
-    /* Of a participant, after a recovery: */
-    FC_MARK_STOLEN,      /* its reading key was withdrawn, and is to be replaced */
-    FC_MARK_UNLISTED,    /* its groups' members have not been shown yet */
-    FC_MARK_UNCONFIRMED, /* its groups may be rolled back, so restricted publishing waits */
-    FC_MARK_MOVED,       /* the restored backup shows that it had moved to another node */
-    /* About keys that the governors have set: */
+    /* The next four are set on a participant's id, after its keys were recovered: */
+    FC_MARK_STOLEN,   /* its reading key was withdrawn, and is to be replaced */
+    FC_MARK_UNLISTED, /* the operator has yet to be shown who is in its groups */
+    /* changes to its groups may be lost, so restricted publishing waits for `fedcat group
+     * confirm` */
+    FC_MARK_UNCONFIRMED,
+    FC_MARK_MOVED, /* the restored backup shows that it had moved to another node */
+    /* Set on the hash of a certificate with imposed keys, which the governors certified without the
+     * participant's consent. The participant may sign on top of the heads that were signed under
+     * that certificate (foreign_heads.h). */
     FC_MARK_ADOPTED, /* on a certificate: the owner may sign on top of its heads */
-    /* On a provider and a set of imposed keys: the provider's named groups accept those keys. */
+    /* Set on a hash of a provider and of another participant's imposed keys. The provider has
+     * agreed that its named groups accept those keys. */
     FC_MARK_CONFIRMED,
     FC_MARK_GOVERNS, /* on a governor's key: it has been used with this home */
 };
