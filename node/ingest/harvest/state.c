@@ -19,11 +19,11 @@ enum field {
     HAD_TOTAL,
     FILTERED,
     UNIDENTIFIED,
-    MAPPING, /* added in format 2 */
-    PAGES,   /* this and the next two were added in format 3 */
-    FEED,
+    MAPPING,      /* added in format 2 */
+    PAGES_DIGEST, /* this and the next two were added in format 3 */
+    FEED_DIGEST,
     WARNED,
-    OWNED, /* this and the rest were added in format 4 */
+    OWNERSHIP_DIGEST, /* this and the rest were added in format 4 */
     REFUSED,
     PUBLISHED_ALL,
     FIELDS
@@ -38,13 +38,15 @@ static enum fc_err decode_state(struct fc_span file, struct fc_harvest_state *st
     uint64_t fields[FIELDS] = {0};
     const uint64_t format = file.len >= FIELD_BYTES ? fc_get_be64(file.data) : 0;
     /* A format's number of fields is the index of the first field that it lacks. */
-    static const size_t field_counts[THIS_FORMAT + 1] = {0, MAPPING, PAGES, OWNED, FIELDS};
+    static const size_t field_counts[THIS_FORMAT + 1] = {0, MAPPING, PAGES_DIGEST, OWNERSHIP_DIGEST,
+                                                         FIELDS};
     const size_t header_bytes = format <= THIS_FORMAT ? FIELD_BYTES * field_counts[format] : 0;
     if (header_bytes == 0 || file.len < header_bytes)
         return FC_OK;
     for (size_t i = 0; i < header_bytes / FIELD_BYTES; i++)
         fields[i] = fc_get_be64(file.data + (i * FIELD_BYTES));
 
+    /* Bound the counts first, so that the sizes below cannot overflow. */
     if (fields[RECORDS] > file.len || fields[ABSENCES] > file.len)
         return FC_OK;
     size_t records = (size_t)fields[RECORDS], absences = (size_t)fields[ABSENCES];
@@ -61,9 +63,9 @@ static enum fc_err decode_state(struct fc_span file, struct fc_harvest_state *st
                                        .rereads = fields[REREADS],
                                        .unidentified = fields[UNIDENTIFIED],
                                        .mapping = fields[MAPPING],
-                                       .pages_digest = fields[PAGES],
-                                       .feed_digest = fields[FEED],
-                                       .ownership_digest = fields[OWNED],
+                                       .pages_digest = fields[PAGES_DIGEST],
+                                       .feed_digest = fields[FEED_DIGEST],
+                                       .ownership_digest = fields[OWNERSHIP_DIGEST],
                                        .refused = fields[REFUSED] != 0,
                                        .published_all = fields[PUBLISHED_ALL] != 0,
                                        .warned = fields[WARNED] != 0,
@@ -108,10 +110,10 @@ enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                      [FILTERED] = state->filtered,
                                      [UNIDENTIFIED] = state->unidentified,
                                      [MAPPING] = state->mapping,
-                                     [PAGES] = state->pages_digest,
-                                     [FEED] = state->feed_digest,
+                                     [PAGES_DIGEST] = state->pages_digest,
+                                     [FEED_DIGEST] = state->feed_digest,
                                      [WARNED] = state->warned,
-                                     [OWNED] = state->ownership_digest,
+                                     [OWNERSHIP_DIGEST] = state->ownership_digest,
                                      [REFUSED] = state->refused,
                                      [PUBLISHED_ALL] = state->published_all};
     uint8_t header[HEADER_BYTES];
@@ -168,11 +170,13 @@ void fc_harvest_state_prepare(struct fc_inventory *inventory)
     sort_records(&inventory->deleted);
 }
 
-/* Returns the last item with this id, or NULL. A zero key sorts first, so this item has a key if
- * any with that id has one. */
+/* Returns the last item with this id, or NULL. A record has one item for each of its entries, and
+ * an item with a zero key if it was invalid. A zero key sorts first, so the result has a real key
+ * if any item with that id has one. */
 static const struct fc_inventory_record *find_record(const struct fc_inventory_records *records,
                                                      const struct fc_hash *id)
 {
+    /* Binary search for the first index `i` at which the condition is false. */
     size_t end = fc_lower_bound(i, records->count, fc_hash_cmp(&records->list[i].id, id) <= 0);
     return end > 0 && fc_hash_eq(&records->list[end - 1].id, id) ? &records->list[end - 1] : NULL;
 }

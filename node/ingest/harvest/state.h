@@ -1,6 +1,10 @@
-/* Harvest state: what a source's harvests remember about its records, in the file `ledger` in its
- * folder. It holds only hashes and numbers, no harvested text. Losing it costs one complete
- * harvest. */
+/* What a source remembers from one harvest to the next. The state is kept in the file `ledger` in
+ * the source's folder, which has nothing to do with the federation's ledger. It holds only hashes
+ * and numbers, no harvested text. Losing it costs one complete harvest.
+ *
+ * A "record" here is an item of the source's catalogue, from which entries are made. A complete
+ * harvest reads all records, and a harvest of changes only the modified ones. An inventory lists
+ * the records and deletions that one harvest has seen. */
 #ifndef FC_NODE_INGEST_HARVEST_STATE_H
 #define FC_NODE_INGEST_HARVEST_STATE_H
 
@@ -29,25 +33,35 @@ struct fc_harvest_state { /* all zero is empty */
     /* sorted: each record's identifier, with the key of its entry */
     struct fc_inventory_records records;
     struct fc_absences absences;
-    uint64_t complete_ms; /* start of the complete harvest that changes can build on; 0: none */
-    uint64_t since_ms;    /* the changes up to this time are known */
-    uint64_t entries;     /* the number of entries in the source */
-    uint64_t rereads;     /* how often the pages were read again since they last changed */
-    /* How many records were skipped for lack of an identifier while no entry was missing. Up to
-     * this many are known not to explain a missing entry. */
+    /* When the last complete harvest started, or 0 if the next harvest must be complete. */
+    uint64_t complete_ms;
+    uint64_t since_ms; /* the next harvest of changes starts from this time */
+    uint64_t entries;  /* the number of entries in the source */
+    uint64_t rereads;  /* how often the pages were read again since they last changed */
+    /* The number of records that were skipped for lack of an identifier, in a harvest in which no
+     * entry was missing. If a later harvest skips more than this, a missing entry may be among
+     * them. */
     uint64_t unidentified;
-    uint64_t mapping; /* identifies the conversion that the last complete harvest used */
+    /* A hash of the release and code lists that converted the last complete harvest, or 0 if there
+     * has been none. */
+    uint64_t mapping;
     /* Digests of the last complete harvest's pages, and of the entries that it left in the feed.
      * While both still match, the pages need not be converted again. A `feed_digest` of 0 never
      * matches. */
     uint64_t pages_digest, feed_digest;
-    uint64_t ownership_digest; /* fc_ownership_digest after the last harvest; 0: unknown */
-    bool refused;              /* the last anonymous crawl was refused without a reason */
-    bool published_all;        /* the last harvest published all that a credential sees */
-    bool warned;               /* converting the last complete harvest's pages gave warnings */
-    bool server_clock;         /* `since_ms` is by the server's clock */
-    bool had_total;            /* the last complete harvest announced a total */
-    bool filtered;             /* the last harvest was that of an FC_SOURCE_FILTERED source */
+    /* A hash of the feed's entries that concern this source, as the last harvest left them
+     * (fc_ownership_digest). It is 0 if unknown. */
+    uint64_t ownership_digest;
+    /* The last crawl without the source's token or password got a 403 that gave no reason. */
+    bool refused;
+    /* The last harvest made everything public that the token or password can read. */
+    bool published_all;
+    bool warned;       /* converting the last complete harvest's pages gave warnings */
+    bool server_clock; /* `since_ms` is by the server's clock */
+    bool had_total;    /* the last complete harvest announced a total */
+    /* The last harvest made public only what the source also shows without them
+     * (FC_SOURCE_FILTERED). */
+    bool filtered;
 };
 
 /* A missing or damaged file reads as empty. Returns file errors. */
@@ -71,14 +85,18 @@ uint64_t fc_harvest_state_count_listed(const struct fc_inventory *inventory);
 uint64_t fc_harvest_state_count_known(const struct fc_harvest_state *state,
                                       const struct fc_inventory *changes);
 
-struct fc_harvest_state_keys {       /* each sorted */
-    struct fc_harvest_keys live;     /* of the records that exist now */
-    struct fc_harvest_keys deleted;  /* of the records that were deleted explicitly */
-    struct fc_harvest_keys replaced; /* the earlier keys of the inventory's records */
+/* The keys of entries, divided by what became of their records. Each list is sorted. */
+struct fc_harvest_state_keys {
+    struct fc_harvest_keys live;    /* of the records that exist now */
+    struct fc_harvest_keys deleted; /* of the records that were deleted explicitly */
+    /* The previous keys of the records that were delivered again. A key that has not changed is
+     * also in `live`. */
+    struct fc_harvest_keys replaced;
 };
 
-/* Updates the records from an inventory, and fills in `keys`. Unless `is_complete`, records that it
- * does not mention stay. Fails only with FC_E_NOMEM. */
+/* Updates `state->records` from an inventory, and fills in `keys`. Records that the inventory does
+ * not mention are dropped if `is_complete` is set, and otherwise kept. Fails only with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
                                                 const struct fc_inventory *inventory,
                                                 bool is_complete,

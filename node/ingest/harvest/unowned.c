@@ -24,11 +24,13 @@
 
 struct scan {
     const struct fc_unowned *search;
-    struct fc_harvest_keys hosts;     /* hashes of the hosts of the source's keys */
-    struct fc_harvest_keys undecided; /* what other restored sources had at the backup */
-    struct fc_buf lines;
+    struct fc_harvest_keys hosts; /* hashes of the hosts of the source's keys */
+    /* The keys that other restored sources owned at the time of the backup. Those sources may still
+     * adopt them. */
+    struct fc_harvest_keys undecided;
+    struct fc_buf lines; /* the contents of the file `unowned` */
     uint64_t count;
-    bool has_undecided; /* an entry was left out for that reason */
+    bool has_undecided; /* an entry was left out because it is in `undecided` */
 };
 
 static enum fc_err hash_host(struct fc_span key, struct fc_hash *out)
@@ -41,6 +43,8 @@ static enum fc_err hash_host(struct fc_span key, struct fc_hash *out)
     return FC_OK;
 }
 
+/* Visits an entry, and adds the host in its key to `scan->hosts` if the source owns it. A host that
+ * was just added is not repeated. */
 static enum fc_err collect_host(void *ctx, const struct fc_message_entry *entry)
 {
     struct scan *scan = ctx;
@@ -54,6 +58,8 @@ static enum fc_err collect_host(void *ctx, const struct fc_message_entry *entry)
     return fc_harvest_keys_add(hosts, &host);
 }
 
+/* Visits an entry, and lists it if it has no owner but may have come from this source. The parts of
+ * large datasets and the rows of registers are never listed. */
 static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *entry)
 {
     struct scan *scan = ctx;
@@ -74,7 +80,8 @@ static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *ent
         return FC_OK;
     }
 
-    fc_buf_put(&key, entry->entry.key); /* the next call invalidates it */
+    /* Copy the key, because the next call to the node overwrites it. */
+    fc_buf_put(&key, entry->entry.key);
     err = fc_buf_check(&key);
     if (err == FC_OK)
         err = fc_held_content_anywhere(search->publisher, key_hash, &content);
@@ -103,6 +110,7 @@ static enum fc_err visit_entries(struct scan *scan,
     return err == FC_E_MISSING || err == FC_E_DENIED ? FC_OK : err;
 }
 
+/* Fills `scan->undecided` from the other restored sources that publish to the same feed (`as`). */
 static enum fc_err read_undecided(struct scan *scan)
 {
     const struct fc_home *home = scan->search->publisher->home;
@@ -144,12 +152,15 @@ enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)
 
     /* A first harvest searches if the feed already had entries, and a later one while the file
      * exists. */
-    bool due = search->first_harvest ? search->publisher->held_bytes > 0 : access(path, F_OK) == 0;
-    /* A partial harvest cannot tell: it leaves an empty list for the next one to fill. */
-    enum fc_err err = due && !search->partial ? find_unowned(&scan) : FC_OK;
-    if (err == FC_OK && due && (scan.count > 0 || scan.has_undecided || search->partial))
+    bool should_search =
+        search->first_harvest ? search->publisher->held_bytes > 0 : access(path, F_OK) == 0;
+    /* After a partial harvest, existing records would look unowned, so there is no search. The file
+     * is then written even though it is empty, which makes the next harvest search. The same is
+     * done while entries are undecided. */
+    enum fc_err err = should_search && !search->partial ? find_unowned(&scan) : FC_OK;
+    if (err == FC_OK && should_search && (scan.count > 0 || scan.has_undecided || search->partial))
         err = fc_file_write(path, fc_buf_span(&scan.lines), 0600, false);
-    else if (err == FC_OK && due && unlink(path) != 0 && errno != ENOENT)
+    else if (err == FC_OK && should_search && unlink(path) != 0 && errno != ENOENT)
         err = fc_file_error(errno);
 
     *count = scan.count;

@@ -1,5 +1,10 @@
 /* The state of one harvest run, and the steps that source_run.c takes with it. Private to this
- * folder. */
+ * folder.
+ *
+ * A source may have a credential (a token or password) with which the portal shows more records. It
+ * can then be crawled twice: anonymously, and with the credential. Publishing has two passes too.
+ * The public pass publishes the records that anyone may see. The restricted pass publishes the
+ * others to the source's group. Without a group, those are "held back". */
 #ifndef FC_NODE_INGEST_HARVEST_WORK_H
 #define FC_NODE_INGEST_HARVEST_WORK_H
 
@@ -15,35 +20,38 @@ struct fc_harvest_work {
     const struct fc_home *home;
     struct fc_source *source;
     const struct fc_harvest_options *options;
-    struct fc_download download;
+    struct fc_download download;            /* the crawl that gives the public records */
     struct fc_crawl_credential *credential; /* NULL: none */
-    struct fc_publisher publisher;
+    struct fc_publisher publisher;          /* connected once `report.publisher` is set */
     struct fc_import_report report;
     /* The source's public keys before and after this harvest, the keys that it no longer lists, and
      * the keys of the feed's other sources. */
     struct fc_harvest_keys old_keys, new_keys, absent, other_sources;
     struct fc_harvest_keys not_public;     /* keys that the public pass leaves alone */
     struct fc_harvest_keys not_restricted; /* keys that the restricted pass leaves alone */
-    struct fc_harvest_state state;
-    struct fc_coverage coverage;
-    struct fc_deletion_result deletion;
-    struct fc_private_entries held_back; /* what only the credential sees */
+    struct fc_harvest_state state;         /* what is carried from harvest to harvest */
+    struct fc_coverage coverage;           /* how much of the source `download` has read */
+    struct fc_deletion_result deletion;    /* what became of the missing public entries */
+    struct fc_private_entries held_back;   /* what only the credential sees */
     struct fc_restricted_pass restricted;
-    struct fc_ownership ownership;
-    struct fc_restore_risks risks;
-    bool was_paused;        /* by this harvest, because of `risks` */
-    uint64_t retry_ms;      /* the longest Retry-After of its crawls; 0: none */
-    bool had_no_keys;       /* the source owned no entries before this harvest */
-    bool nothing_public;    /* only the credential sees entries */
-    bool saw_all_public;    /* what the anonymous crawl lacks is certainly not public */
-    size_t from_federation; /* entries that came from this federation */
-    uint64_t withdrawn;     /* entries that were published and are now held back */
-    uint64_t unowned;       /* entries that seem to be from before its key list was lost */
+    struct fc_ownership ownership; /* which keys the source may write */
+    struct fc_restore_risks risks; /* set if the source was restored from a backup */
+    bool was_paused;               /* by this harvest, because of `risks` */
+    uint64_t retry_ms;             /* the longest Retry-After of its crawls; 0: none */
+    bool had_no_keys;              /* the source owned no entries before this harvest */
+    bool nothing_public;           /* only the credential sees entries */
+    bool saw_all_public;           /* what the anonymous crawl lacks is certainly not public */
+    size_t from_federation;        /* records skipped because they came from this federation */
+    uint64_t withdrawn;            /* entries that were published and are now held back */
+    /* The number of entries that no source owns, but that this one seems to have published
+     * (unowned.c). */
+    uint64_t unowned;
     struct fc_error private_crawl_error; /* why the crawl with the credential failed */
     struct fc_error error;
 };
 
-/* Whether a page of the public crawl is missing. */
+/* Whether a page of the public crawl is missing: its download failed, or the other pages show that
+ * they are only a part of the catalogue. */
 static inline bool fc_work_is_partial(const struct fc_harvest_work *work)
 {
     return work->download.crawl.missing[0] || work->download.catalogue.pages.part;
@@ -59,15 +67,15 @@ static inline bool fc_work_is_incomplete(const struct fc_harvest_work *work)
 
 /* -- work_crawl.c ------------------------------------------------------------------------------ */
 
-/* Downloads the source, also with its credential if that shows more. Errors come with `error`. */
+/* Downloads the source, with one crawl or both. On failure, the message is in `work->error`. */
 FC_MUST_USE enum fc_err fc_work_crawl(struct fc_harvest_work *work);
 
 /* Callback for struct fc_download, when the pages are those of the last complete harvest. Sets
  * `*repeated` to whether the feed still holds what that harvest published. */
 FC_MUST_USE enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated);
 
-/* The `keep_keys` callback of struct fc_download: gives DKAN records the keys that they already
- * have. */
+/* The `keep_keys` callback of struct fc_download. Gives the records of a DKAN portal the keys under
+ * which the feed already has them (node/ingest/import/dkan_keys.h). */
 FC_MUST_USE enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue);
 
 /* -- work_publish.c ---------------------------------------------------------------------------- */
@@ -87,8 +95,9 @@ FC_MUST_USE enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
 
 /* -- work_report.c ----------------------------------------------------------------------------- */
 
-/* Sets the source's counts, result and next harvest, given its counts `before` the harvest that
- * ended with `err`. Stores them and the report, except in a dry run. Returns file errors. */
+/* Sets the source's counts, its outcome and the time of its next harvest. `before` holds its counts
+ * before this harvest, and `err` is the harvest's result. Saves the source and the report, except
+ * in a dry run. Returns file errors. */
 FC_MUST_USE enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts before,
                                        enum fc_err err);
 

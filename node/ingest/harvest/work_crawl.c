@@ -11,8 +11,9 @@
 #include "store/rdf/contexts/operator_folder.h"
 #include "store/util/quick_hash.h"
 
-/* Whether the refusal of the anonymous crawl shows that the source has nothing public. A bare 403
- * does only if it is repeated, or if the operator has just stopped publishing everything. */
+/* Whether the refusal of the anonymous crawl proves that the source has nothing public. A demand
+ * for a login does. A bare 403 may come from a firewall, so it counts only if the last harvest got
+ * one too, or if the operator has just stopped publishing all that the credential sees. */
 static bool is_refusal_certain(const struct fc_harvest_work *work)
 {
     const enum fc_crawl_refusal refusal = work->download.crawl.refusal;
@@ -31,6 +32,7 @@ static enum fc_err explain_refusal(struct fc_harvest_work *work)
                         "so in the next harvest too, the source's entries stop being public");
 }
 
+/* Saves whether the anonymous crawl got a bare 403, for the next harvest's is_refusal_certain. */
 static enum fc_err remember_refusal(struct fc_harvest_work *work, enum fc_err crawl_err)
 {
     const bool refused =
@@ -41,21 +43,26 @@ static enum fc_err remember_refusal(struct fc_harvest_work *work, enum fc_err cr
     return fc_harvest_state_write(work->download.folder, FC_HARVEST_STATE_FILE, &work->state);
 }
 
-/* Finds out what the anonymous crawl, which ended with `crawl_err`, did not get. A source that
- * refuses it (401, 403, 404, a login page) but answers the credential has nothing public. */
+/* Crawls the source with its credential, and puts the entries that the anonymous crawl lacked in
+ * `work->held_back`. `crawl_err` is the result of the anonymous crawl.
+ *
+ * That crawl counts as refused if it got a 401 or 403 (FC_E_DENIED), a 404 (FC_E_MISSING), or
+ * something unreadable such as a login page (FC_E_FORMAT). A source that refuses it but answers the
+ * credential has nothing public. */
 static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_err crawl_err)
 {
     struct fc_download *download = &work->download;
     bool refused =
         crawl_err == FC_E_DENIED || crawl_err == FC_E_MISSING || crawl_err == FC_E_FORMAT;
-    const bool is_closed = crawl_err == FC_E_DENIED && is_refusal_certain(work);
+    const bool requires_credential = crawl_err == FC_E_DENIED && is_refusal_certain(work);
     enum fc_err err = remember_refusal(work, crawl_err);
     if (err != FC_OK)
         return err;
 
     /* A refusal that may be temporary must not withdraw the source's public entries. */
-    if (crawl_err == FC_E_DENIED && !is_closed && work->old_keys.count > 0)
+    if (crawl_err == FC_E_DENIED && !requires_credential && work->old_keys.count > 0)
         return explain_refusal(work);
+    /* There is nothing to compare after any other failure, or if no page has changed. */
     if (!refused && (crawl_err != FC_OK || download->crawl.unchanged))
         return crawl_err;
 
@@ -64,6 +71,8 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
                                   &work->held_back, &error);
     if (work->restricted.crawl.download.crawl.retry_ms > work->retry_ms)
         work->retry_ms = work->restricted.crawl.download.crawl.retry_ms;
+    /* The downloaded records are kept only if there is a group to publish them to. In that case, an
+     * error message that may quote a private record is replaced. */
     if (!fc_source_group(work->source))
         fc_private_crawl_finish(&work->restricted.crawl);
     else if (err != FC_OK)
@@ -81,14 +90,19 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
 
     work->nothing_public =
         refused || (work->held_back.public_entries == 0 && work->held_back.hidden_entries > 0);
+    /* `saw_all_public` permits the withdrawal of published entries that now seem private. So it
+     * requires a certain refusal, or an anonymous crawl that read everything. */
     if (refused)
-        work->saw_all_public = is_closed;
+        work->saw_all_public = requires_credential;
     else
         work->saw_all_public =
             !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&download->catalogue);
     return FC_OK;
 }
 
+/* Called when the server has sent the same pages as last time. Their conversion is skipped
+ * (`*repeated`) only if the source's entries in the feed still have the hash that the last harvest
+ * saved. */
 enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated)
 {
     struct fc_harvest_work *work = ctx;
@@ -103,6 +117,8 @@ enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated)
     return err;
 }
 
+/* Gives the records of a DKAN portal the keys under which the feed already has them. `dkan_prefix`
+ * is empty if the catalogue needs no such treatment. */
 enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue)
 {
     struct fc_harvest_work *work = ctx;
@@ -119,8 +135,10 @@ enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue)
     return err;
 }
 
-/* Identifies what the entries depend on besides the pages and the mapping. Returns 0 if the pages
- * must always be converted, as when a second crawl is compared with them. */
+/* Returns the seed for the hash by which the download recognises the same pages as last time. The
+ * seed covers the other inputs of the conversion: the operator's JSON-LD contexts and the source's
+ * settings. Returns 0 if the pages must always be converted, because a second crawl is compared
+ * with them, the harvester has its own state, or the contexts cannot be read. */
 static uint64_t digest_seed_of(const struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;
@@ -133,7 +151,7 @@ static uint64_t digest_seed_of(const struct fc_harvest_work *work)
 
 /* Forces a full reading if someone has changed the source's entries in the feed. All its records
  * are needed to repair them, even if the server would answer that nothing is new. */
-static enum fc_err check_entries(struct fc_harvest_work *work)
+static enum fc_err reread_if_entries_changed(struct fc_harvest_work *work)
 {
     struct fc_publisher publisher;
     uint64_t digest = 0;
@@ -174,12 +192,14 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
     /* Restricted records may change while the public pages do not. */
     work->download.ignore_cache = work->download.ignore_cache || fc_source_group(source) ||
                                   work->restricted.own_keys.count > 0;
-    err = check_entries(work);
+    err = reread_if_entries_changed(work);
     if (err != FC_OK)
         return err;
 
     work->download.digest_seed = digest_seed_of(work);
     work->download.credential = filtered ? NULL : work->credential;
+    /* A spreadsheet can mark rows as restricted. Tell its converter whether the operator has
+     * explicitly asked to publish everything. */
     work->download.catalogue.audience_stated =
         source->publishes_marked_rows || source->access == FC_SOURCE_PUBLIC;
     /* A harvest of changes needs earlier entries to build on, and cannot be compared with a second
@@ -187,6 +207,7 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
     err = fc_coverage_download(&work->coverage, &work->state, &work->download,
                                !filtered && work->old_keys.count > 0, &work->error);
     work->retry_ms = work->download.crawl.retry_ms;
+    /* FC_E_STALE means that the harvester cannot continue from the cached pages. */
     if (err == FC_E_STALE && fc_crawl_forget(&work->download.crawl) != FC_OK)
         fc_error_set(&work->error, err, "cannot remove the cached pages from its folder");
     if (!filtered)

@@ -1,4 +1,13 @@
-/* The second step of a harvest: change the feed to match what was downloaded. */
+/* The second step of a harvest changes the feed to match what was downloaded.
+ *
+ * fc_work_publish is the public pass. It decides which keys the source may write, withdraws the
+ * entries that have become private, publishes the public records, and deletes the entries that are
+ * gone. fc_work_publish_restricted then publishes the private records to the source's group, if it
+ * has one. A record is private if the portal shows it only with the source's credential.
+ *
+ * `work->old_keys` and `work->new_keys` are the source's public keys before and after the harvest.
+ * If the source has nothing public, `new_keys` is not filled in, and `old_keys` stays its key
+ * list. */
 #include "node/ingest/harvest/work.h"
 
 #include <stdlib.h>
@@ -21,6 +30,7 @@ static void record_entry_error(void *ctx, const char *place, const char *text)
         fc_report_warning(&work->options->reporter, "%s: %s", place, text);
 }
 
+/* Deletes the entries that are proven to have left the source, and updates the report's counts. */
 static enum fc_err delete_gone(struct fc_harvest_work *work, const struct fc_harvest *harvest)
 {
     struct fc_harvest_counts *counts = &work->report.counts;
@@ -61,6 +71,8 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
     };
 
     fc_report_begin(&options->reporter, "entries:");
+    /* Match the records that have no IRI to their existing entries, so that they keep their keys.
+     * The last argument says whether every record is known to have been delivered. */
     enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->download.catalogue,
                                            !harvest.part && !work->coverage.doubt[0]);
     if (err == FC_OK)
@@ -98,18 +110,19 @@ static enum fc_err list_unowned(struct fc_harvest_work *work)
     return err;
 }
 
-/* Drops the entries that originated in this federation. */
-static enum fc_err drop_own_origins(struct fc_harvest_work *work)
+/* Drops the records that the source itself has harvested from this federation, to prevent a
+ * loop. */
+static enum fc_err drop_records_from_own_federation(struct fc_harvest_work *work)
 {
     struct fc_message_status status;
     enum fc_err err = fc_client_status(work->publisher.client, &status);
-    size_t own_restricted = 0;
+    size_t restricted_dropped = 0;
     if (err == FC_OK && !work->nothing_public)
         err = fc_dcat_origins_apply(work->download.catalogue.rdf, &status.federation,
                                     &work->from_federation);
     if (err == FC_OK && work->restricted.crawled) {
         err = fc_dcat_origins_apply(work->restricted.crawl.download.catalogue.rdf,
-                                    &status.federation, &own_restricted);
+                                    &status.federation, &restricted_dropped);
     }
     if (work->from_federation > 0)
         fc_report_note(&work->options->reporter,
@@ -123,9 +136,9 @@ static enum fc_err drop_own_origins(struct fc_harvest_work *work)
 static enum fc_err withdraw_private(struct fc_harvest_work *work)
 {
     const struct fc_harvest_names *hidden = &work->held_back.hidden;
-    /* If the anonymous crawl may have skipped records, an entry may only seem private. It is then
-     * withdrawn only if an earlier harvest missed it too, or if the source has only just become
-     * filtered. */
+    /* If the anonymous crawl may have skipped records (`coverage.doubt`), an entry may only seem
+     * private. It is then withdrawn only if an earlier harvest missed it too, or if this is the
+     * first harvest that separates public from private records. */
     bool certain = !work->coverage.doubt[0] || !work->state.filtered;
     struct fc_harvest_names names = {0};
     struct fc_harvest_keys keys = {0};
@@ -135,6 +148,7 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
         struct fc_hash key_hash = fc_key_hash(key);
         if (fc_harvest_keys_have(&work->old_keys, &key_hash) &&
             (certain || fc_harvest_state_find_absence(&work->state, &key_hash))) {
+            /* The parts of a large dataset are deleted with it, so they need not be named. */
             if (!fc_part_is(key))
                 err = fc_harvest_names_add(&names, key);
             if (err == FC_OK)
@@ -179,6 +193,9 @@ enum fc_err fc_work_open_publisher(struct fc_harvest_work *work)
     return err;
 }
 
+/* Checks whether a source that was restored from a backup would undo later deletions or
+ * restrictions. If the operator has not accepted that, pauses the source and returns
+ * FC_E_DENIED. */
 static enum fc_err check_restored(struct fc_harvest_work *work,
                                   const struct fc_ownership_request *request)
 {
@@ -193,6 +210,7 @@ static enum fc_err check_restored(struct fc_harvest_work *work,
                         "it was paused after a restore; see fedcat source list");
 }
 
+/* Decides which of the downloaded keys the source may write, and saves the decision. */
 static enum fc_err decide_ownership(struct fc_harvest_work *work)
 {
     struct fc_restricted_pass *pass = &work->restricted;
@@ -204,12 +222,12 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
         .hidden = &work->held_back.hidden,
         .other_sources = &work->other_sources,
         .has_documents = work->download.harvester->publishes_documents,
-        /* `mapping` stays 0 until a harvest has read all pages. */
+        /* A state has no mapping version until a harvest has read all pages. */
         .is_first = work->state.mapping == 0 && pass->crawl.state.mapping == 0,
         .takes_over = work->options->takes_over,
         .own_public = &work->old_keys,
         .own_restricted = &pass->own_keys};
-    enum fc_err err = drop_own_origins(work);
+    enum fc_err err = drop_records_from_own_federation(work);
     if (err == FC_OK)
         err = fc_ownership_decide(&request, &work->ownership);
     if (err == FC_OK && work->source->restored.needs_check)
@@ -248,6 +266,8 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
     }
 
     enum fc_err err = prepare_passes(work);
+    /* A source that is restricted as a whole hands all its public entries to the restricted pass,
+     * which moves or deletes them. */
     if (err == FC_OK && work->source->access == FC_SOURCE_RESTRICTED) {
         err = fc_harvest_keys_merge(&work->restricted.no_longer_public, &work->old_keys);
         work->old_keys.count = 0;
@@ -259,6 +279,7 @@ enum fc_err fc_work_publish(struct fc_harvest_work *work)
         return err;
 
     err = work->saw_all_public ? withdraw_private(work) : FC_OK;
+    /* If the server sent the same pages as last time, all entries stay as they are. */
     if (err == FC_OK && work->download.repeated) {
         work->report.counts.unchanged = work->old_keys.count;
         err = fc_harvest_keys_merge(&work->new_keys, &work->old_keys);
@@ -288,6 +309,7 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
                                     .percent = work->options->percent,
                                     .deletes_max = work->options->deletes_max};
 
+    /* The restricted pass must also skip every key that is public, in the source or in the feed. */
     enum fc_err err = fc_harvest_keys_merge(&work->not_restricted, &work->held_back.public_keys);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->not_restricted,
@@ -304,6 +326,8 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
     total->gone += restricted->deleted;
     total->failed += restricted->failed;
 
+    /* The node's explanation may quote a private record, so it goes only to the reporter. The
+     * stored message has it only if the connection was lost (FC_E_CLOSED). */
     if (err != FC_OK) {
         fc_report_note(&work->options->reporter, "%s: %s", work->source->name,
                        fc_client_explain(work->publisher.client, err));

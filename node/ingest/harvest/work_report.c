@@ -8,6 +8,13 @@
 #include "node/formats/input/failure_cause.h"
 #include "node/os/clock.h"
 
+/* Sets the source's counters from this harvest. Some of their names need explaining:
+ * - `missing`: entries that the source no longer lists, and that were not deleted.
+ * - `kept`: the same, if the reason is that there were too many to delete.
+ * - `elsewhere`: records whose keys belong to another owner.
+ * - `values`: values that the conversion skipped or repaired.
+ * - `held_back`: private entries that were not published, even to a group.
+ * - `reduced`: public entries of which the credential sees more. */
 static void set_counts(struct fc_harvest_work *work)
 {
     struct fc_source_counts *to = &work->source->counts;
@@ -30,9 +37,9 @@ static void set_counts(struct fc_harvest_work *work)
         .reduced = work->held_back.reduced.count};
 }
 
-/* An unchanged source keeps its last counts. Its outcome normally says "unchanged", but
- * FC_SOURCE_PARTLY (some problem remains) is kept instead. The counts must then show that nothing
- * changed, so they are adjusted. */
+/* Gives an unchanged source the counts of its last harvest. Normally its outcome becomes
+ * "unchanged", which shows that the counts are old. But the outcome FC_SOURCE_PARTLY stays, because
+ * the problem remains. In that case the counts themselves must show that nothing changed. */
 static void reuse_counts(struct fc_source *source, struct fc_source_counts counts)
 {
     if (source->outcome == FC_SOURCE_PARTLY) {
@@ -44,7 +51,7 @@ static void reuse_counts(struct fc_source *source, struct fc_source_counts count
 
 /* Raises the source's entry count to the number that it has in the feed. The report counts only
  * what this harvest delivered, without the missing entries that were kept. */
-static void count_held(struct fc_harvest_work *work, enum fc_err err)
+static void raise_entry_count(struct fc_harvest_work *work, enum fc_err err)
 {
     size_t held =
         err != FC_OK || work->nothing_public ? work->old_keys.count : work->new_keys.count;
@@ -81,7 +88,8 @@ static void explain_by_hand(struct fc_harvest_work *work)
                  names->count + work->ownership.by_hand_private.count, example, work->source->name);
 }
 
-/* Reports the most important problem that the operator may need to fix. */
+/* After a successful harvest, writes the most important problem that the operator may need to fix
+ * to `work->error`, or clears it if there is none. */
 static void explain_problem(struct fc_harvest_work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
@@ -208,7 +216,8 @@ enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts
 {
     struct fc_source *source = work->source;
     const bool dry_run = work->options->dry_run;
-    /* Repeated pages were not converted, so their warnings are only in the last report: keep it. */
+    /* If the server sent the same pages again, they were not converted, so their warnings are only
+     * in the last report. Treat the source as unchanged, which keeps that report. */
     if (err == FC_OK && work->download.repeated && work->state.warned)
         work->download.crawl.unchanged = true;
     if (!work->download.crawl.unchanged)
@@ -220,7 +229,7 @@ enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts
     enum fc_err save_err = FC_OK;
     if (!dry_run && (err != FC_OK || !work->download.crawl.unchanged))
         save_err = write_report(work);
-    count_held(work, err);
+    raise_entry_count(work, err);
     if (save_err == FC_OK && !dry_run)
         save_err = fc_source_write_state(work->home, source);
     return save_err;
