@@ -18,6 +18,7 @@ static bool starts_with(const char *text, const char *prefix)
     return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
+/* Recognises a key or a token by the file's first bytes. Returns its description, or NULL. */
 static const char *protected_by_content(const char *path)
 {
     char start[128] = "";
@@ -38,8 +39,8 @@ static const char *protected_by_content(const char *path)
     return NULL;
 }
 
-/* Whether the file is below DIR/store, or a set-aside DIR/store.SUFFIX, where DIR has a fedcat.yaml
- * and so is a node's home. */
+/* Whether the file is in a node's store, DIR/store, or in a replaced one, DIR/store.SUFFIX. DIR
+ * counts as a node's home if it has a fedcat.yaml. */
 static bool is_in_store(const char *path)
 {
     bool inside = false;
@@ -60,6 +61,7 @@ static bool is_either(const char *text, const char *one, const char *other)
     return text && (strcmp(text, one) == 0 || strcmp(text, other) == 0);
 }
 
+/* Recognises a protected file by its path. Returns its description, or NULL. */
 static const char *protected_by_name(const char *path)
 {
     const char *dot = strrchr(path, '.'), *slash = strrchr(path, '/');

@@ -19,12 +19,12 @@
  * fail with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_restored_mark(const struct fc_home *home);
 
-/* Removes both markers, once the node has caught up with a peer. */
+/* Removes HOME/restored and HOME/caught-up, once the node has caught up with a peer. */
 FC_MUST_USE enum fc_err fc_restored_clear(const struct fc_home *home);
 
-/* Records the operator's word that no peer has newer data, by replacing the marker with
- * HOME/caught-up. Until it next catches up with a peer, the node is then ready although its peers
- * are gone. */
+/* Records the operator's statement that no peer has newer data, by replacing HOME/restored with
+ * HOME/caught-up. While that file exists, the node counts as ready even though it reaches no
+ * peer. */
 FC_MUST_USE enum fc_err fc_restored_accept(const struct fc_home *home);
 
 /* Whether HOME/caught-up exists. */

@@ -7,7 +7,8 @@
 
 enum { PREFIX_DIGITS_MIN = 8 }; /* to name a key or id in `hubs` */
 
-/* If the record assigns a node key to a revoked participant, returns that key; otherwise NULL. */
+/* If the ledger's record at `index` assigns a node key to a revoked participant, returns that key
+ * and sets `owner` to the participant. Otherwise returns NULL. */
 static const struct fc_key *revoked_key(const struct fc_ledger *ledger, size_t index,
                                         struct fc_participant *owner)
 {

@@ -24,7 +24,9 @@ static enum fc_err read_signature(struct fc_span output, const struct fc_key *ke
                         fc_hex_of(key));
 }
 
-/* A program that prompts on its standard streams fails without them, and seldom says why. */
+/* Adds advice to the error of a failed command. Unless the command line has the placeholder
+ * FC_PROGRAM_OUTPUT for an output file, fedcat captures the program's standard output. The user
+ * then never sees a prompt for a PIN, and the program fails without saying why. */
 static void explain_failure(const struct fc_sign_command *command, struct fc_span output,
                             struct fc_error *error)
 {

@@ -13,7 +13,7 @@ struct draft {
     const struct fc_record *record; /* the charter, which is the last record of `file` */
     struct fc_charter charter;
     struct fc_signature valid[FC_SIGNATURES_MAX]; /* the signatures that have been verified */
-    bool stored[FC_SIGNATURES_MAX];               /* a stored copy has this signature */
+    bool stored[FC_SIGNATURES_MAX]; /* stored[i]: a stored copy already has valid[i] */
     uint32_t valid_count;
 };
 

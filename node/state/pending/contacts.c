@@ -38,6 +38,7 @@ static bool is_absent_or_null(const struct fc_json_value *value)
 const char *fc_contact_parse(const struct fc_json_value *value, struct fc_contact *out)
 {
     memset(out, 0, sizeof *out);
+    /* A value that is not an object is reported as an error in the first field. */
     if (!is_absent_or_null(value) && fc_json_kind(value) != FC_JSON_OBJECT)
         return fc_contact_field_names[0];
     for (enum fc_contact_field field = 0; field < FC_CONTACT_FIELDS; field++) {
@@ -97,6 +98,8 @@ enum fc_err fc_contact_keep(const struct fc_home *home, const struct fc_record *
                             const struct fc_contact *contact)
 {
     bool admission;
+    /* The file is named after the record's subject, a hash that an application shares with the
+     * certificate that answers it. */
     const struct fc_hash subject = fc_decline_subject(record, &admission);
     if (!admission || !fc_hash_folder_has(home, &fc_folder_applications, &record->hash) ||
         fc_hash_folder_has(home, &fc_folder_contacts, &subject))
@@ -114,9 +117,9 @@ bool fc_contact_read(const struct fc_home *home, const struct fc_record *record,
     return found;
 }
 
-/* Whether a record with this subject (see fc_decline_subject) still waits. Its being listed is not
- * enough: to-sign.fcr keeps a certificate that was completed elsewhere until `review` next writes
- * the file. */
+/* Whether a record with this subject still waits for governors. `records` may include some that do
+ * not: those that a governor has dropped, and certificates that got their last signature elsewhere.
+ * The latter stay in to-sign.fcr until `fedcat review` next writes that file. */
 static bool is_pending(const struct fc_home *home, const struct fc_ledger *ledger,
                        const struct fc_pending_records *records, const struct fc_hash *subject)
 {

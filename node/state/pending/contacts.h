@@ -1,6 +1,9 @@
 /* Contacts: how governors can reach an applicant, and which node hosts it. Nobody signs or checks
- * these details. They are personal data, so they are in no record: a node stores them beside the
- * pending admission, forwards them in a header, and deletes them with it. */
+ * these details. They are personal data, so they are in no record.
+ *
+ * A contact belongs to a pending admission, which is an application or the partly signed
+ * certificate that answers it. A node forwards the contact in an HTTP header, and deletes it with
+ * the admission. */
 #ifndef FC_NODE_STATE_PENDING_CONTACTS_H
 #define FC_NODE_STATE_PENDING_CONTACTS_H
 
@@ -15,7 +18,7 @@ enum { FC_CONTACT_LINE_BYTES_MAX = 255, FC_CONTACT_MESSAGE_BYTES_MAX = 1500 };
 enum fc_contact_field {
     FC_CONTACT_PERSON,
     FC_CONTACT_EMAIL,
-    FC_CONTACT_REGISTER,
+    FC_CONTACT_REGISTER, /* the applicant's number in a company register */
     FC_CONTACT_MESSAGE,
     FC_CONTACT_FIELDS
 };
@@ -40,9 +43,9 @@ bool fc_contact_decode(const char *header, struct fc_contact *out);
 /* Appends the value for FC_CONTACT_HEADER, and a NUL. */
 FC_MUST_USE enum fc_err fc_contact_encode(const struct fc_contact *contact, struct fc_buf *out);
 
-/* Stores the contact of an admission that is in applications/, unless it has one. The caller must
- * have held the intake lock since before it stored the admission. Returns the errors of
- * fc_file_write. */
+/* Stores the contact for `record`. Does nothing if the record is not an admission in
+ * HOME/applications, or already has a contact. The caller must have held fc_intake_lock since
+ * before it stored the record. Returns the errors of fc_file_write. */
 FC_MUST_USE enum fc_err fc_contact_keep(const struct fc_home *home, const struct fc_record *record,
                                         const struct fc_contact *contact);
 

@@ -19,6 +19,8 @@ static struct fc_hash extend_hash(struct fc_hash before, struct fc_span more)
 struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admission)
 {
     struct fc_application parsed;
+    /* An application contains the certificate that it asks for, so `wanted` serves for both
+     * types. */
     const struct fc_certificate *wanted = &parsed.wanted;
     bool is_admission = false;
     if (record->type == FC_RECORD_APPLICATION) {

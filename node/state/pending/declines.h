@@ -23,9 +23,10 @@ struct fc_declines {
     uint32_t count;
 };
 
-/* Returns the hash by which a decline refers to this record. An application and any first
- * certificate that answers it share one subject; for those, `*admission` is set to true (the
- * pointer may be NULL). The subject of any other record is its own hash. */
+/* Returns the record's "subject", the hash by which declines refer to it. An application and the
+ * participant's first certificate are both admissions, and share one subject. The subject of any
+ * other record is its own hash. Unless `admission` is NULL, it is set to whether the record is an
+ * admission. */
 struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admission);
 
 /* Returns the hash that the governor signs. */
@@ -42,8 +43,8 @@ FC_MUST_USE enum fc_err fc_decline_import(const struct fc_home *home,
                                           const struct fc_charter *charter,
                                           const struct fc_json_value *value, uint64_t now_ms);
 
-/* Reads the declines of `subject` by the charter's governors. Leaves out governors who have signed
- * `signed_copy`, which may be NULL. */
+/* Reads the declines of `subject` by the charter's governors. `signed_copy` is the partly signed
+ * record, or NULL. A governor's signature on it overrides her decline, which is then left out. */
 void fc_declines_read(const struct fc_home *home, const struct fc_charter *charter,
                       const struct fc_hash *subject, const struct fc_record *signed_copy,
                       struct fc_declines *out);

@@ -13,11 +13,13 @@
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 
-/* One pending record; a record may be listed more than once. */
+/* One stored copy of a pending record. A record may have several copies. */
 struct entry {
-    struct fc_hash id, stable_id;        /* the record's hash, and its fc_work_stable_id */
+    /* `id` is the record's hash. `stable_id` is the id that governors are shown. The two differ for
+     * a certificate, whose stable id is the hash of its application. */
+    struct fc_hash id, stable_id;
     const struct fc_hash_folder *folder; /* NULL if the record is in to-sign.fcr */
-    struct fc_hash_file file;
+    struct fc_hash_file file;            /* the copy's file in `folder` */
 };
 
 struct entries {
@@ -71,6 +73,8 @@ static enum fc_err list_entries(const struct fc_home *home, struct entries *entr
         err = list_folder(home, &fc_folder_drafts, entries);
     for (size_t i = 0; i < entries->to_sign.count && err == FC_OK; i++) {
         const struct fc_record *record = &entries->to_sign.records[i];
+        /* A carry list only accompanies the next record, a charter: it names the earlier decisions
+         * that the charter keeps in force. */
         if (record->type == FC_RECORD_CARRY)
             continue;
         const struct entry entry = {.id = record->hash, .stable_id = fc_work_stable_id(record)};
@@ -123,6 +127,8 @@ static enum fc_err prune_dropped(const struct fc_home *home, const struct entrie
     return err;
 }
 
+/* Sets `id` to the hash of the one record that matches `prefix`. Returns FC_E_ARG if several
+ * different records match. */
 static enum fc_err match_prefix(const struct entries *entries, bool use_stable_id,
                                 const char *prefix, struct fc_hash *id)
 {
@@ -186,6 +192,7 @@ enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms, u
     for (size_t i = 0; i < entries.count && err == FC_OK; i++) {
         const struct entry *entry = &entries.items[i];
         const uint64_t written_ms = entry->file.written_ms / 1000 * 1000; /* whole seconds */
+        /* The file is gone if another copy of the record was dropped earlier in this loop. */
         if (entry->folder && written_ms < before_ms &&
             fc_hash_folder_has(home, entry->folder, &entry->file.name)) {
             err = drop_record(home, &entries, &entry->id);

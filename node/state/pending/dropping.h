@@ -1,5 +1,9 @@
-/* Dropping pending work at a governor's request. What was dropped is remembered, so that it is
- * neither forwarded from this node nor brought back by another. */
+/* Discards records that wait for governors' signatures, at a governor's request. Those that arrived
+ * over HTTP are in the home's folders of applications and charter drafts. Those that `fedcat
+ * review` has saved are in HOME/to-sign.fcr.
+ *
+ * The hash of a dropped record is remembered, so that the record is neither forwarded from this
+ * node nor brought back by another. */
 #ifndef FC_NODE_STATE_PENDING_DROPPING_H
 #define FC_NODE_STATE_PENDING_DROPPING_H
 
