@@ -71,8 +71,8 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
     if (err == FC_OK)
         return err; /* it is new */
 
-    /* The application is already stored. If it has no receipt, as from an older release, a member's
-     * counts as a request for renewal, and a newcomer's as a duplicate. */
+    /* The application is already stored. Older releases stored it without a receipt. In that case,
+     * a member is taken to ask for a renewal, and a newcomer to have sent a duplicate. */
     if (!fc_receipt_read(home, &hash, &stored))
         return generation > 0 ? FC_OK : FC_E_KNOWN;
     if (stored.generation < generation) /* the same application again asks for a renewal */

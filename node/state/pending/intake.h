@@ -14,7 +14,8 @@
 
 /* How and when an item arrived. */
 struct fc_pending_intake {
-    /* Another node sent it. That must not bring back what was dropped or answered here. */
+    /* Set if another node sent the item. A forwarded item is ignored if a governor has dropped it
+     * here, or if it has been answered. */
     bool forwarded;
     struct fc_receipt receipt; /* of a forwarded application, as the sender claims it */
     struct fc_hash voucher;    /* the member who signed the receipt, or zero */
@@ -27,12 +28,14 @@ struct fc_pending_intake {
 void fc_intake_lock(void);
 void fc_intake_unlock(void);
 
-/* Whether a member in good standing has signed the receipt. */
+/* Whether the application was forwarded with a receipt that a member has signed. A revoked member
+ * does not count. */
 bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_pending_intake *intake,
                           const struct fc_hash *application);
 
-/* Checks an application. Errors as for fc_applications_check; FC_E_KNOWN if there is nothing to
- * store, in which case the receipt may have been updated. */
+/* Checks an application, and returns FC_OK if it should be stored. Returns FC_E_KNOWN if it is a
+ * duplicate or is to be ignored. If a duplicate comes with an earlier receipt, that replaces the
+ * stored receipt. Also returns the errors of fc_applications_check. */
 FC_MUST_USE enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *ledger,
                                         const struct fc_pending_intake *intake,
                                         const struct fc_record *application);

@@ -22,6 +22,7 @@ static enum fc_err add_record(void *ctx, const struct fc_record *record, uint64_
     struct fc_pending_records *records = ctx;
     struct fc_pending_record item = {0};
     (void)received_ms;
+    /* A carry list only accompanies a charter, and is not a decision of its own. */
     if (record->type == FC_RECORD_CARRY)
         return FC_OK;
     fc_buf_put(&item.bytes, record->bytes);

@@ -1,6 +1,10 @@
-/* Progress of pending decisions: who has signed an admission, and who has declined anything. A node
- * polls the nodes that it forwards to (POST /v1/applications/progress), because they may not know
- * of it and so cannot notify it. Everything that it learns this way is signed by governors. */
+/* Progress of the decisions that wait for governors: who has signed an applicant's certificate, and
+ * who has declined to sign a record. A decision is identified by its "subject", a hash that an
+ * application shares with the certificate that answers it.
+ *
+ * A node polls the nodes that it forwards applications to (POST /v1/applications/progress), because
+ * they may not know of it and so cannot notify it. Everything that it learns this way is signed by
+ * governors. */
 #ifndef FC_NODE_STATE_PENDING_PROGRESS_H
 #define FC_NODE_STATE_PENDING_PROGRESS_H
 
@@ -8,7 +12,8 @@
 
 enum { FC_PROGRESS_SUBJECTS_MAX = 128 };
 
-/* The records in applications/ and to-sign.fcr, as they were when they were read. */
+/* Copies of the pending records. They come from HOME/applications, where those received over HTTP
+ * are stored, and from HOME/to-sign.fcr, where `fedcat review` saves partly signed ones. */
 struct fc_pending_records {
     struct fc_pending_record {
         struct fc_buf bytes;
@@ -27,7 +32,7 @@ void fc_pending_records_finish(struct fc_pending_records *records);
 
 struct fc_decision_progress {
     const struct fc_record *certificate; /* the copy with the most signatures, or NULL */
-    uint32_t signatures;
+    uint32_t signatures;                 /* how many current governors have signed that copy */
     struct fc_declines declines;
 };
 

@@ -1,8 +1,12 @@
-/* A receipt records when an application first reached the federation, and its participant's
- * generation at that time. (The generation, `g` in a certificate, rises with each certificate that
- * the governors issue to the participant.) A receipt travels with a forwarded application, so that
- * governors on different nodes derive the same certificate from it, and all nodes agree on when it
- * has been answered. */
+/* An application's receipt records when the application first reached the federation, and the
+ * applicant's generation at that time. It is unrelated to the receipts that witness a feed's head.
+ *
+ * The generation, `g` in a certificate, rises with each certificate that the governors issue to the
+ * participant. An application has been answered once the ledger has a higher generation than its
+ * receipt.
+ *
+ * A receipt travels with a forwarded application, so that governors on different nodes derive the
+ * same certificate from it, and all nodes agree on when it has been answered. */
 #ifndef FC_NODE_STATE_PENDING_RECEIPT_H
 #define FC_NODE_STATE_PENDING_RECEIPT_H
 
@@ -35,7 +39,8 @@ uint64_t fc_receipt_generation(const struct fc_ledger *ledger, const struct fc_r
 bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *ledger,
                          const struct fc_record *application, uint64_t arrived_ms);
 
-/* When a certificate for this application becomes valid; 0 if there is no current receipt. */
+/* Returns the start of validity for a certificate that answers this application, which is the
+ * receipt's time. Returns 0 if there is no receipt for the applicant's present generation. */
 uint64_t fc_receipt_valid_from(const struct fc_home *home, const struct fc_ledger *ledger,
                                const struct fc_record *application);
 

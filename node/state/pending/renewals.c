@@ -16,6 +16,7 @@ bool fc_renewal_is_due(const struct fc_participant *member, uint64_t now_ms)
 uint64_t fc_renewal_due_ms(const struct fc_certificate *certificate)
 {
     const uint64_t period_ms = FC_EXPIRY_SOON_DAYS * 86400ULL * 1000;
+    /* A certificate whose whole life is shorter than the warning period is due from its start. */
     const bool was_short = certificate->not_after_ms < certificate->not_before_ms + period_ms;
     return was_short ? certificate->not_before_ms : certificate->not_after_ms - period_ms;
 }

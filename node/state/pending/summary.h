@@ -1,5 +1,6 @@
-/* Summary of pending work and of its destinations, which the running node keeps in
- * HOME/forwarding/summary.json for `status` and /metrics. */
+/* A summary of the decisions that wait for governors, and of the destinations to which this node
+ * forwards them. The running node keeps it in HOME/forwarding/summary.json for `fedcat status` and
+ * /metrics. */
 #ifndef FC_NODE_STATE_PENDING_SUMMARY_H
 #define FC_NODE_STATE_PENDING_SUMMARY_H
 
@@ -14,11 +15,13 @@ struct fc_pending_summary {
     uint64_t decisions, oldest_ms;
     /* How many of the decisions are renewals that nobody has applied for. */
     uint64_t renewals;
+    /* The two extra elements are for the webhook, and for the node at which the operator
+     * applied. */
     struct fc_pending_destination {
         char name[FC_OUTBOX_URL_BYTES]; /* a node's URL, or "webhook", whose URL may be secret */
-        uint64_t undelivered;
+        uint64_t undelivered;           /* how many items it has yet to receive */
         char error[FC_PENDING_ERROR_BYTES]; /* empty unless it fails or refuses something */
-    } destinations[FC_FORWARD_TO_MAX + 2];  /* plus the sponsor (outbox.h) and the webhook */
+    } destinations[FC_FORWARD_TO_MAX + 2];
     uint32_t destination_count;
 };
 

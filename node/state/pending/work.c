@@ -31,7 +31,8 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record)
         return record->hash;
 
     /* Rebuild the application that asks for this certificate. A participant's id derives from its
-     * first keys, so with any others it has applied to replace them. */
+     * first keys. If the certificate has those keys, the application was for incarnation 1.
+     * Otherwise it asked to replace the keys, which an application expresses as incarnation 2. */
     struct fc_hash id_from_keys = fc_participant_id(&granted.feed_key, &granted.recovery_key);
     struct fc_application application = {
         .wanted = {.federation = granted.federation,
@@ -76,6 +77,7 @@ bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_it
     return valid >= held->charter.admit;
 }
 
+/* The state of one fc_work_collect call. */
 struct scan {
     const struct fc_home *home;
     const struct fc_ledger *ledger;
@@ -174,6 +176,7 @@ static bool collect_charter(struct scan *scan, struct fc_span carry, const struc
     return true;
 }
 
+/* Whether the work collected so far includes a partly signed certificate for the applicant. */
 static bool is_being_certified(const struct scan *scan, const struct fc_hash *applicant)
 {
     for (size_t i = 0; i < scan->work->count; i++) {
@@ -266,12 +269,16 @@ static bool visit_application(struct scan *scan, const struct fc_hash_folder *fo
     return keep;
 }
 
+/* Collects the record that a file in the outbox is named after, with its carry list if it is a
+ * charter. */
 static bool visit_finished(struct scan *scan, const struct fc_hash_folder *folder,
                            const struct fc_hash_file *entry)
 {
     const struct fc_held *held = fc_ledger_find(scan->ledger, &entry->name);
     (void)folder;
-    if (!held) /* superseded, or submitted after this snapshot of the ledger was taken */
+    /* The record was either superseded, or submitted after this snapshot of the ledger was taken.
+     * Keep its file for an hour, in case of the latter. */
+    if (!held)
         return entry->written_ms + hour_ms > scan->now_ms;
 
     add_item(scan, FC_WORK_FINISHED, fc_span_str(""), &held->record, entry->written_ms);

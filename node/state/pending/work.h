@@ -13,20 +13,21 @@
 
 /* The kinds of work, in the order in which they are sent. */
 enum fc_work_kind {
-    FC_WORK_FINISHED,
-    FC_WORK_PARTLY_SIGNED,
-    FC_WORK_CHARTER,
-    FC_WORK_APPLICATION,
+    FC_WORK_FINISHED,      /* a fully signed record that is yet to be forwarded */
+    FC_WORK_PARTLY_SIGNED, /* a governed record that is collecting signatures */
+    FC_WORK_CHARTER,       /* a draft of the next charter */
+    FC_WORK_APPLICATION,   /* an application whose certificate nobody has begun to sign */
 };
 
 struct fc_work_item {
     enum fc_work_kind kind;
-    struct fc_buf bytes;     /* the record; a charter draft follows its carry list */
+    /* the record, preceded by the carry list if it is a charter draft with one */
+    struct fc_buf bytes;
     struct fc_record record; /* points into `bytes` */
     struct fc_hash version;  /* changes whenever there is something new to forward */
     /* When the first and the latest copy were stored. */
     uint64_t since_ms, changed_ms;
-    struct fc_receipt receipt; /* of an application */
+    struct fc_receipt receipt; /* for an application: when it first arrived */
     bool repeated;             /* another copy of a charter draft that is listed earlier */
 };
 
@@ -50,7 +51,8 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record);
 /* Whether the item counts as one decision that waits for governors. */
 bool fc_work_is_decision(const struct fc_work_item *item);
 
-/* Whether a partly signed record has collected enough valid signatures. */
+/* Whether an FC_WORK_PARTLY_SIGNED item now has enough valid signatures, and can take effect
+ * without a further check by a governor. */
 bool fc_work_is_complete(const struct fc_ledger *ledger, const struct fc_work_item *item);
 
 #endif

@@ -1,10 +1,11 @@
-/* Each encrypted ("outer") entry has a link, a note in the view that records the result of the last
- * attempt to decrypt it. An update loads the old link, works out the new one, and stores it if it
- * differs.
+/* Besides offers, a view stores bookkeeping rows, called notes. Each encrypted ("outer") entry has
+ * a note called its link, which records the result of the last attempt to decrypt the entry. An
+ * update loads the old link, works out the new one, and stores it if it differs.
  *
- * A decrypted offer is shown under the real key inside it. Several entries may claim one real key,
- * and only the first claim is shown (opened_links.h). When that entry goes, the key is vacated and
- * the next claim takes its place. */
+ * A decrypted offer is shown under its real key. A provider may put the same real key into several
+ * encrypted entries, so each of them gets a second note, its claim to that key. Only the entry with
+ * the first claim, the one with the highest version, is shown. When that entry goes, the key is
+ * "vacated", and the entry with the next claim takes its place. */
 #include "node/state/restricted/decrypt.h"
 
 #include <string.h>
@@ -45,26 +46,26 @@ enum fc_err fc_opened_totals_put(struct fc_replica *view, const struct fc_opened
     return err;
 }
 
-static void wipe_keys(struct fc_decryptor *opener)
+static void wipe_keys(struct fc_decryptor *decryptor)
 {
-    if (opener->keys.data)
-        fc_wipe(opener->keys.data, opener->keys.len);
-    fc_buf_clear(&opener->keys);
-    opener->keys_loaded = false;
+    if (decryptor->keys.data)
+        fc_wipe(decryptor->keys.data, decryptor->keys.len);
+    fc_buf_clear(&decryptor->keys);
+    decryptor->keys_loaded = false;
 }
 
-void fc_decryptor_finish(struct fc_decryptor *opener)
+void fc_decryptor_finish(struct fc_decryptor *decryptor)
 {
-    wipe_keys(opener);
-    fc_buf_finish(&opener->keys);
-    fc_buf_finish(&opener->document);
+    wipe_keys(decryptor);
+    fc_buf_finish(&decryptor->keys);
+    fc_buf_finish(&decryptor->document);
 }
 
-void fc_decryptor_select(struct fc_decryptor *opener, const struct fc_hash *participant)
+void fc_decryptor_select(struct fc_decryptor *decryptor, const struct fc_hash *participant)
 {
-    wipe_keys(opener);
-    opener->participant = *participant;
-    opener->gained_keys = false;
+    wipe_keys(decryptor);
+    decryptor->participant = *participant;
+    decryptor->gained_keys = false;
 }
 
 /* -- one encrypted entry ----------------------------------------------------------------------- */
@@ -85,30 +86,33 @@ static void item_finish(struct item *item)
     fc_buf_finish(&item->link_buf);
 }
 
-static enum fc_err get_link(struct fc_decryptor *opener, enum fc_opened_note kind,
+static enum fc_err get_link(struct fc_decryptor *decryptor, enum fc_opened_note kind,
                             struct item *item)
 {
-    item->key = fc_note_key((char)kind, &opener->participant, &item->key_hash);
-    return fc_opened_link_get(opener->view, &item->key, &item->link_buf, &item->old_link);
+    item->key = fc_note_key((char)kind, &decryptor->participant, &item->key_hash);
+    return fc_opened_link_get(decryptor->view, &item->key, &item->link_buf, &item->old_link);
 }
 
-static enum fc_err item_load(struct fc_decryptor *opener, struct item *item)
+/* Reads the entry with `item->key_hash` from the public replica, and its old link from the view. If
+ * the entry is gone, the new link keeps the state FC_OPENED_NONE, so storing it deletes the old
+ * one. */
+static enum fc_err item_load(struct fc_decryptor *decryptor, struct item *item)
 {
-    enum fc_err err = fc_derived_source_entry(opener->source, &opener->participant, &item->key_hash,
-                                              &item->outer_buf, &item->outer);
+    enum fc_err err = fc_derived_source_entry(decryptor->source, &decryptor->participant,
+                                              &item->key_hash, &item->outer_buf, &item->outer);
     item->exists = err == FC_OK;
     if (item->exists) {
         bool is_group = fc_restricted_kind(item->outer.key) == FC_RESTRICTED_GROUP;
         item->link.version = item->outer.version;
         item->link.commitment = item->outer.commitment;
-        return get_link(opener, is_group ? FC_OPENED_GROUP : FC_OPENED_OFFER, item);
+        return get_link(decryptor, is_group ? FC_OPENED_GROUP : FC_OPENED_OFFER, item);
     }
 
     /* The entry is gone, so its link may be of either kind. */
     if (err == FC_E_MISSING)
-        err = get_link(opener, FC_OPENED_OFFER, item);
+        err = get_link(decryptor, FC_OPENED_OFFER, item);
     if (err == FC_OK && item->old_link.state == FC_OPENED_NONE)
-        err = get_link(opener, FC_OPENED_GROUP, item);
+        err = get_link(decryptor, FC_OPENED_GROUP, item);
     return err;
 }
 
@@ -119,14 +123,15 @@ static bool has_same_content(const struct item *item)
            fc_hash_eq(&item->old_link.commitment, &item->outer.commitment);
 }
 
-/* Reads the encrypted document. Without one, it sets the link's state and returns FC_E_MISSING. */
-static enum fc_err read_document(struct fc_decryptor *opener, struct item *item)
+/* Reads the encrypted document into `decryptor->document`. Returns FC_E_MISSING if the entry is
+ * gone or its content is unavailable. In the latter case, the new link's state records why. */
+static enum fc_err read_document(struct fc_decryptor *decryptor, struct item *item)
 {
     if (!item->exists)
         return FC_E_MISSING;
-    fc_buf_clear(&opener->document);
-    enum fc_err err = fc_replica_content(opener->source, &opener->participant, &item->key_hash,
-                                         &opener->document);
+    fc_buf_clear(&decryptor->document);
+    enum fc_err err = fc_replica_content(decryptor->source, &decryptor->participant,
+                                         &item->key_hash, &decryptor->document);
     if (err != FC_E_MISSING && err != FC_E_WITHHELD && err != FC_E_CORRUPT)
         return err;
     item->link.state = err == FC_E_WITHHELD ? FC_OPENED_WITHHELD : FC_OPENED_PENDING;
@@ -134,7 +139,7 @@ static enum fc_err read_document(struct fc_decryptor *opener, struct item *item)
 }
 
 /* Turns the result of decrypting into the link's state. FC_E_DENIED means that no key fits. */
-static enum fc_err set_link_state(struct fc_decryptor *opener, struct item *item,
+static enum fc_err set_link_state(struct fc_decryptor *decryptor, struct item *item,
                                   enum fc_err result, const struct fc_error *error)
 {
     if (result == FC_E_NOMEM)
@@ -144,37 +149,37 @@ static enum fc_err set_link_state(struct fc_decryptor *opener, struct item *item
         return FC_OK;
     }
     item->link.state = FC_OPENED_DAMAGED;
-    if (opener->log && opener->totals.damaged < DAMAGED_TO_LOG)
-        fc_log_say(opener->log, FC_LOG_WARNING, "cannot open %.*s of feed %.8s: %s",
+    if (decryptor->log && decryptor->totals.damaged < DAMAGED_TO_LOG)
+        fc_log_say(decryptor->log, FC_LOG_WARNING, "cannot open %.*s of feed %.8s: %s",
                    (int)item->outer.key.len, (const char *)item->outer.key.data,
-                   fc_hex_of(&opener->participant),
+                   fc_hex_of(&decryptor->participant),
                    error->text[0] ? error->text : fc_err_text(result));
     return FC_OK;
 }
 
 /* Stores the new link, and updates the totals and the notes of entries that wait for content. */
-static enum fc_err store_link(struct fc_decryptor *opener, const struct item *item)
+static enum fc_err store_link(struct fc_decryptor *decryptor, const struct item *item)
 {
     static const struct fc_buf empty;
     const struct fc_note_key key =
-        fc_note_key(FC_OPENED_WAITING, &opener->participant, &item->key_hash);
+        fc_note_key(FC_OPENED_WAITING, &decryptor->participant, &item->key_hash);
     bool was_pending = item->old_link.state == FC_OPENED_PENDING;
     bool is_pending = item->link.state == FC_OPENED_PENDING;
-    enum fc_err err = fc_opened_link_put(opener->view, &item->key, &item->link);
+    enum fc_err err = fc_opened_link_put(decryptor->view, &item->key, &item->link);
     if (err == FC_OK && is_pending && !was_pending)
-        err = fc_note_put(opener->view, &key, &empty);
+        err = fc_note_put(decryptor->view, &key, &empty);
     if (err == FC_OK && was_pending && !is_pending)
-        err = fc_note_delete(opener->view, &key);
+        err = fc_note_delete(decryptor->view, &key);
 
     if (is_pending)
-        opener->totals.waiting++;
+        decryptor->totals.waiting++;
     if (was_pending)
-        opener->totals.waiting--;
+        decryptor->totals.waiting--;
     if (item->link.state == FC_OPENED_DAMAGED)
-        opener->totals.damaged++;
+        decryptor->totals.damaged++;
     if (item->old_link.state == FC_OPENED_DAMAGED)
-        opener->totals.damaged--;
-    opener->changed = true;
+        decryptor->totals.damaged--;
+    decryptor->changed = true;
     return err;
 }
 
@@ -185,8 +190,8 @@ static bool is_unchanged(const struct item *item)
            fc_hash_eq(&item->link.commitment, &item->old_link.commitment);
 }
 
-/* Whether the result of the last attempt to open the entry (locked, damaged or read) still
- * holds. */
+/* Whether the entry's present content has been tried already. The states from FC_OPENED_LOCKED
+ * upwards are the results of an attempt: locked, damaged or decrypted. */
 static bool is_link_current(const struct item *item)
 {
     return has_same_content(item) && item->outer.state == FC_CONTENT_PRESENT &&
@@ -195,126 +200,127 @@ static bool is_link_current(const struct item *item)
 
 /* -- groups ------------------------------------------------------------------------------------ */
 
-static enum fc_err update_group(struct fc_decryptor *opener, struct item *item)
+/* Tries to open a group with the reading key, and stores the group's keys in its link. */
+static enum fc_err update_group(struct fc_decryptor *decryptor, struct item *item)
 {
     if (is_link_current(item))
         return FC_OK;
 
     struct fc_restricted_group group = {0};
     struct fc_error error = {0};
-    const struct fc_restricted_place place = {opener->participant, item->outer.key};
-    enum fc_err err = read_document(opener, item);
+    const struct fc_restricted_place place = {decryptor->participant, item->outer.key};
+    enum fc_err err = read_document(decryptor, item);
     if (err == FC_OK) {
-        err = fc_restricted_group_open(fc_buf_span(&opener->document), &place, opener->secret,
+        err = fc_restricted_group_open(fc_buf_span(&decryptor->document), &place, decryptor->secret,
                                        &group, &error);
-        err = set_link_state(opener, item, err, &error);
+        err = set_link_state(decryptor, item, err, &error);
     }
     if (err == FC_E_MISSING)
         err = FC_OK;
 
     item->link.group_keys = fc_span(group.keys, group.key_count * sizeof *group.keys);
     if (group.key_count > 0 && !fc_span_eq(item->link.group_keys, item->old_link.group_keys))
-        opener->gained_keys = true;
+        decryptor->gained_keys = true;
     if (err == FC_OK && !is_unchanged(item)) {
-        wipe_keys(opener);
-        err = store_link(opener, item);
+        wipe_keys(decryptor); /* so that they are loaded again, with this change */
+        err = store_link(decryptor, item);
     }
     fc_restricted_group_finish(&group);
     return err;
 }
 
 /* Loads the keys of all of the participant's groups that the view could open. */
-static enum fc_err load_keys(struct fc_decryptor *opener)
+static enum fc_err load_keys(struct fc_decryptor *decryptor)
 {
-    struct fc_note_key key = fc_note_key(FC_OPENED_GROUP, &opener->participant, NULL);
+    struct fc_note_key key = fc_note_key(FC_OPENED_GROUP, &decryptor->participant, NULL);
     const size_t prefix_len = key.len;
     struct fc_buf buf = {0};
     struct fc_opened_link link;
     enum fc_err err = FC_OK;
-    while (err == FC_OK && opener->keys.len / sizeof(struct fc_group_key) < FC_OPENER_KEYS_MAX) {
-        err = fc_note_next(opener->view, prefix_len, &key);
+    while (err == FC_OK && decryptor->keys.len / sizeof(struct fc_group_key) < FC_OPENER_KEYS_MAX) {
+        err = fc_note_next(decryptor->view, prefix_len, &key);
         if (err == FC_OK)
-            err = fc_opened_link_get(opener->view, &key, &buf, &link);
+            err = fc_opened_link_get(decryptor->view, &key, &buf, &link);
         if (err == FC_OK)
-            fc_buf_append(&opener->keys, link.group_keys.data, link.group_keys.len);
+            fc_buf_append(&decryptor->keys, link.group_keys.data, link.group_keys.len);
     }
     fc_buf_finish(&buf);
 
-    if (err == FC_OK && opener->log) /* the loop stopped at the limit */
-        fc_log_say(opener->log, FC_LOG_WARNING,
+    if (err == FC_OK && decryptor->log) /* the loop stopped at the limit */
+        fc_log_say(decryptor->log, FC_LOG_WARNING,
                    "a provider has more than %d group keys: some of its offers stay unreadable",
                    FC_OPENER_KEYS_MAX);
-    opener->keys_loaded = true;
+    decryptor->keys_loaded = true;
     if (err == FC_OK || err == FC_E_MISSING)
-        return fc_buf_check(&opener->keys);
+        return fc_buf_check(&decryptor->keys);
     return err;
 }
 
 /* -- offers ------------------------------------------------------------------------------------ */
 
-/* Marks a decrypted offer as read, or as withheld if a block or local takedown names its real
- * key. */
-static enum fc_err apply_blocks(struct fc_decryptor *opener, struct item *item,
+/* Completes the link of a decrypted offer. The offer is withheld if the governors have blocked its
+ * real key, or this node's operator has taken that key down. */
+static enum fc_err apply_blocks(struct fc_decryptor *decryptor, struct item *item,
                                 struct fc_span real_key)
 {
     const struct fc_entry entry = {.key = real_key, .key_hash = fc_key_hash(real_key)};
     bool withheld = false;
     enum fc_err err =
-        fc_derived_source_withholds(opener->source, &opener->participant, &entry, &withheld);
+        fc_derived_source_withholds(decryptor->source, &decryptor->participant, &entry, &withheld);
     item->link.real_key_hash = withheld ? (struct fc_hash){{0}} : entry.key_hash;
     item->link.state = withheld ? FC_OPENED_WITHHELD : FC_OPENED_READ;
     return err;
 }
 
 /* Tries to decrypt an offer. Sets the new link, and on success `opened`. */
-static enum fc_err open_offer(struct fc_decryptor *opener, struct item *item,
+static enum fc_err open_offer(struct fc_decryptor *decryptor, struct item *item,
                               struct fc_restricted_opened *opened)
 {
     struct fc_error error = {0};
-    const struct fc_restricted_place place = {opener->participant, item->outer.key};
-    enum fc_err err = opener->keys_loaded || !item->exists ? FC_OK : load_keys(opener);
-    size_t key_count = opener->keys.len / sizeof(struct fc_group_key);
+    const struct fc_restricted_place place = {decryptor->participant, item->outer.key};
+    enum fc_err err = decryptor->keys_loaded || !item->exists ? FC_OK : load_keys(decryptor);
+    size_t key_count = decryptor->keys.len / sizeof(struct fc_group_key);
 
     /* Without any group key the offer is locked, and its document need not be read. */
     if (err == FC_OK && key_count == 0 && item->exists && item->outer.state == FC_CONTENT_PRESENT)
-        return set_link_state(opener, item, FC_E_DENIED, &error);
+        return set_link_state(decryptor, item, FC_E_DENIED, &error);
     if (err == FC_OK)
-        err = read_document(opener, item);
+        err = read_document(decryptor, item);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
 
-    err = fc_restricted_offer_open(fc_buf_span(&opener->document), &place,
-                                   (const void *)opener->keys.data, key_count, opened, &error);
-    err = set_link_state(opener, item, err, &error);
+    err = fc_restricted_offer_open(fc_buf_span(&decryptor->document), &place,
+                                   (const void *)decryptor->keys.data, key_count, opened, &error);
+    err = set_link_state(decryptor, item, err, &error);
     if (err == FC_OK && item->link.state == FC_OPENED_READ)
-        err = apply_blocks(opener, item, opened->offer.key);
+        err = apply_blocks(decryptor, item, opened->offer.key);
     return err;
 }
 
-/* Takes an offer from the view itself, since its group may no longer open. Returns FC_E_MISSING if
- * another entry has the first claim to its key. */
-static enum fc_err load_offer_from_view(struct fc_decryptor *opener, struct item *item,
+/* Fills `opened` from the plain text that the view already has, since the offer's group may no
+ * longer open. Leaves `opened` empty if the link is unchanged, because nothing will be stored then.
+ * Returns FC_E_MISSING if the view shows another entry under the real key. */
+static enum fc_err load_offer_from_view(struct fc_decryptor *decryptor, struct item *item,
                                         struct fc_restricted_opened *opened, struct fc_buf *buf)
 {
-    const struct fc_hash *participant = &opener->participant;
+    const struct fc_hash *participant = &decryptor->participant;
     struct fc_hash real_key_hash;
     struct fc_entry entry;
     enum fc_err err =
-        /* fc_opened_find_inner finds the real key only if this entry is the one shown under it. */
-        fc_opened_find_inner(opener->view, participant, &item->key_hash, &real_key_hash);
+        fc_opened_find_inner(decryptor->view, participant, &item->key_hash, &real_key_hash);
     if (err == FC_OK)
-        err = fc_derived_source_entry(opener->view, participant, &real_key_hash, buf, &entry);
+        err = fc_derived_source_entry(decryptor->view, participant, &real_key_hash, buf, &entry);
     if (err == FC_OK)
-        err = apply_blocks(opener, item, entry.key);
+        err = apply_blocks(decryptor, item, entry.key);
     if (err != FC_OK || is_unchanged(item))
         return err;
-    err = fc_replica_content(opener->view, participant, &real_key_hash, &opened->plain);
+    err = fc_replica_content(decryptor->view, participant, &real_key_hash, &opened->plain);
     opened->offer = (struct fc_restricted_offer){entry.key, entry.media_type, entry.status,
                                                  fc_buf_span(&opened->plain)};
     return err;
 }
 
-static enum fc_err show_offer(struct fc_decryptor *opener, const struct item *item,
+static enum fc_err show_offer(struct fc_decryptor *decryptor, const struct item *item,
                               const struct fc_restricted_offer *offer)
 {
     struct fc_entry entry = {.key = offer->key,
@@ -322,80 +328,82 @@ static enum fc_err show_offer(struct fc_decryptor *opener, const struct item *it
                              .status = offer->status,
                              .version = item->outer.version};
     memcpy(entry.salt, item->outer.salt, sizeof entry.salt);
-    return fc_derived_put(opener->view, &opener->participant, &entry, offer->document);
+    return fc_derived_put(decryptor->view, &decryptor->participant, &entry, offer->document);
 }
 
 /* Replaces the entry's claim and its text. If the entry is no longer shown under the real key that
  * it had, sets `*vacated_key` to that key's hash, and otherwise to zero. */
-static enum fc_err store_offer(struct fc_decryptor *opener, const struct item *item,
+static enum fc_err store_offer(struct fc_decryptor *decryptor, const struct item *item,
                                const struct fc_restricted_offer *offer, struct fc_hash *vacated_key)
 {
     static const struct fc_buf empty;
-    const struct fc_hash *participant = &opener->participant;
+    const struct fc_hash *participant = &decryptor->participant;
     struct fc_note_key key = fc_opened_claim_key(participant, &item->old_link, &item->key_hash);
     struct fc_hash real_key_hash;
 
     /* Withdraw the old claim. fc_opened_find_inner succeeds only if it was the one shown. */
     enum fc_err err =
-        fc_opened_find_inner(opener->view, participant, &item->key_hash, &real_key_hash);
+        fc_opened_find_inner(decryptor->view, participant, &item->key_hash, &real_key_hash);
     *vacated_key = err == FC_OK ? real_key_hash : (struct fc_hash){{0}};
     if (err == FC_E_MISSING)
         err = FC_OK;
     if (err == FC_OK && item->old_link.state == FC_OPENED_READ)
-        err = fc_note_delete(opener->view, &key);
+        err = fc_note_delete(decryptor->view, &key);
     if (err == FC_OK)
-        err = store_link(opener, item);
+        err = store_link(decryptor, item);
     if (err != FC_OK || item->link.state != FC_OPENED_READ)
         return err;
 
     /* Add the new claim, and show the offer if that is the first claim. */
     key = fc_opened_claim_key(participant, &item->link, &item->key_hash);
-    err = fc_note_put(opener->view, &key, &empty);
+    err = fc_note_put(decryptor->view, &key, &empty);
     if (err == FC_OK)
-        err = fc_opened_find_inner(opener->view, participant, &item->key_hash, &real_key_hash);
+        err = fc_opened_find_inner(decryptor->view, participant, &item->key_hash, &real_key_hash);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     if (fc_hash_eq(&real_key_hash, vacated_key))
         *vacated_key = (struct fc_hash){{0}};
-    return show_offer(opener, item, offer);
+    return show_offer(decryptor, item, offer);
 }
 
 /* Shows the entry that has the next claim to a real key. Its text was not kept, so it is decrypted
  * again; if that fails it loses its claim. Returns FC_E_MISSING if no claim is left. */
-static enum fc_err promote_claim(struct fc_decryptor *opener, const struct fc_hash *real_key_hash,
-                                 bool *shown)
+static enum fc_err promote_claim(struct fc_decryptor *decryptor,
+                                 const struct fc_hash *real_key_hash, bool *shown)
 {
     struct item item = {0};
     struct fc_restricted_opened opened = {0};
     struct fc_hash vacated_key = {{0}};
-    enum fc_err err =
-        fc_opened_first_claim(opener->view, &opener->participant, real_key_hash, &item.key_hash);
+    enum fc_err err = fc_opened_first_claim(decryptor->view, &decryptor->participant, real_key_hash,
+                                            &item.key_hash);
     if (err == FC_OK)
-        err = item_load(opener, &item);
+        err = item_load(decryptor, &item);
     if (err == FC_OK && item.old_link.state != FC_OPENED_READ)
         err = FC_E_CORRUPT;
     /* An entry whose content has changed is decrypted by its own update, which is still to come. */
     if (err == FC_OK && has_same_content(&item))
-        err = open_offer(opener, &item, &opened);
+        err = open_offer(decryptor, &item, &opened);
     if (err == FC_OK)
-        err = store_offer(opener, &item, &opened.offer, &vacated_key);
+        err = store_offer(decryptor, &item, &opened.offer, &vacated_key);
+    /* store_offer reports the key as vacated again if this entry could not fill it. */
     *shown = fc_hash_is_zero(&vacated_key);
     fc_restricted_opened_finish(&opened);
     item_finish(&item);
     return err;
 }
 
-static enum fc_err refill_vacated_key(struct fc_decryptor *opener,
+/* Deletes the offer under a real key, and tries the remaining claims until one can be shown. */
+static enum fc_err refill_vacated_key(struct fc_decryptor *decryptor,
                                       const struct fc_hash *real_key_hash)
 {
     bool shown = false;
-    enum fc_err err = fc_derived_delete(opener->view, &opener->participant, real_key_hash);
+    enum fc_err err = fc_derived_delete(decryptor->view, &decryptor->participant, real_key_hash);
     while (err == FC_OK && !shown)
-        err = promote_claim(opener, real_key_hash, &shown);
+        err = promote_claim(decryptor, real_key_hash, &shown);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err update_offer(struct fc_decryptor *opener, struct item *item, bool retry)
+static enum fc_err update_offer(struct fc_decryptor *decryptor, struct item *item, bool retry)
 {
     const bool is_current = is_link_current(item);
     const bool was_read = is_current && item->old_link.state == FC_OPENED_READ;
@@ -412,31 +420,31 @@ static enum fc_err update_offer(struct fc_decryptor *opener, struct item *item, 
     /* Reuse the view's plain text if it has one, and otherwise decrypt. */
     enum fc_err err = FC_E_MISSING;
     if (was_read)
-        err = load_offer_from_view(opener, item, &opened, &buf);
+        err = load_offer_from_view(decryptor, item, &opened, &buf);
     if (err == FC_E_MISSING)
-        err = open_offer(opener, item, &opened);
+        err = open_offer(decryptor, item, &opened);
     if (err == FC_OK && !is_unchanged(item))
-        err = store_offer(opener, item, &opened.offer, &vacated_key);
+        err = store_offer(decryptor, item, &opened.offer, &vacated_key);
     fc_restricted_opened_finish(&opened);
     fc_buf_finish(&buf);
     if (err == FC_OK && !fc_hash_is_zero(&vacated_key))
-        err = refill_vacated_key(opener, &vacated_key);
+        err = refill_vacated_key(decryptor, &vacated_key);
     return err;
 }
 
-enum fc_err fc_decryptor_update(struct fc_decryptor *opener, const struct fc_hash *outer_key_hash,
-                                bool retry)
+enum fc_err fc_decryptor_update(struct fc_decryptor *decryptor,
+                                const struct fc_hash *outer_key_hash, bool retry)
 {
     struct item item = {.key_hash = *outer_key_hash};
-    enum fc_err err = item_load(opener, &item);
+    enum fc_err err = item_load(decryptor, &item);
     enum fc_restricted_kind kind =
         item.exists ? fc_restricted_kind(item.outer.key) : FC_RESTRICTED_NONE;
     bool encrypted = kind == FC_RESTRICTED_OFFER || kind == FC_RESTRICTED_GROUP;
     if (err == FC_OK && (encrypted || item.old_link.state != FC_OPENED_NONE)) {
         if (item.key.b[0] == FC_OPENED_GROUP) /* a note's key begins with its kind */
-            err = update_group(opener, &item);
+            err = update_group(decryptor, &item);
         else
-            err = update_offer(opener, &item, retry);
+            err = update_offer(decryptor, &item, retry);
     }
     item_finish(&item);
     return err;

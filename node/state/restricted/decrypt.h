@@ -1,9 +1,13 @@
 /* Decrypts ("opens") the restricted entries of the public replica into a private view, within one
- * write transaction of the view.
+ * write transaction of the view. A private view is a local replica with the plain text of the
+ * offers that one reading key can open.
  *
  * There are two kinds of encrypted entry. A group holds group keys, which its members open with
  * their reading keys. An offer is encrypted with one of its provider's group keys, and is "locked"
- * if the view has none that fits. opened_links.h explains the bookkeeping and its terms. */
+ * if the view has none that fits.
+ *
+ * An offer has two entry keys. Its feed stores it under an opaque "outer" key. Its "real" key,
+ * which the publisher chose, is inside the encrypted text. */
 #ifndef FC_NODE_STATE_RESTRICTED_DECRYPT_H
 #define FC_NODE_STATE_RESTRICTED_DECRYPT_H
 
@@ -34,21 +38,21 @@ struct fc_decryptor {
     struct fc_hash participant; /* see fc_decryptor_select */
     bool changed;               /* something was written to the view */
     bool gained_keys;           /* a group had a new key, so locked offers may open now */
-    bool keys_loaded;
-    struct fc_buf keys;     /* struct fc_group_key, of all groups of the participant */
+    bool keys_loaded;           /* `keys` is up to date */
+    struct fc_buf keys; /* an array of struct fc_group_key, from all of the participant's groups */
     struct fc_buf document; /* scratch */
 };
 
-void fc_decryptor_finish(struct fc_decryptor *opener);
+void fc_decryptor_finish(struct fc_decryptor *decryptor);
 
 /* Chooses the feed for the following calls. */
-void fc_decryptor_select(struct fc_decryptor *opener, const struct fc_hash *participant);
+void fc_decryptor_select(struct fc_decryptor *decryptor, const struct fc_hash *participant);
 
-/* Makes the view agree with what the source holds under one key: a group, an offer or nothing. An
- * offer that was decrypted stays while its entry is unchanged, even if its group no longer opens.
- * One that was locked is tried again only with `retry`. Returns the stores' errors or
- * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_decryptor_update(struct fc_decryptor *opener,
+/* Updates the view for one entry of the selected feed, which may be a group, an offer, or deleted.
+ * A decrypted offer stays in the view while its entry is unchanged, even if its group can no longer
+ * be opened. An unchanged locked offer is tried again only if `retry` is set. Returns the stores'
+ * errors or FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_decryptor_update(struct fc_decryptor *decryptor,
                                             const struct fc_hash *outer_key_hash, bool retry);
 
 #endif
