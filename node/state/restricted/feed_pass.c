@@ -21,7 +21,8 @@ enum phase {
     PHASE_END,
 };
 
-/* The state of the pass over one feed, stored as an FC_OPENED_PROGRESS note. */
+/* The state of the pass over one feed. It is stored as a note, one of the view's bookkeeping
+ * rows. */
 struct progress {
     struct fc_feed_stamp stamp; /* the pass's target; when idle, that of the last pass */
     enum phase phase;
@@ -89,6 +90,7 @@ static bool may_resume(const struct progress *progress, const struct fc_feed_sta
            fc_hash_eq(&progress->stamp.takedowns, &current->takedowns);
 }
 
+/* Starts a pass towards the stamp `current`, abandoning any pass that is under way. */
 static void begin_pass(struct progress *progress, const struct fc_feed_stamp *current)
 {
     const struct fc_feed_stamp *before = &progress->stamp;
@@ -112,7 +114,8 @@ static bool is_offer(struct fc_span key)
     return fc_restricted_kind(key) == FC_RESTRICTED_OFFER;
 }
 
-/* Advances to the next changed entry that is `wanted`, or with NULL to the next deleted one. */
+/* Moves the cursor to the next changed entry whose key `wanted` accepts. If `wanted` is NULL, moves
+ * it to the next deleted entry instead. */
 static enum fc_err next_change(struct fc_view_slice *slice, struct progress *progress,
                                bool (*wanted)(struct fc_span key))
 {
@@ -126,6 +129,8 @@ static enum fc_err next_note(struct fc_view_slice *slice, struct progress *progr
 {
     struct fc_hash *key_hash = &progress->cursor.key_hash;
     struct fc_note_key key = fc_note_key((char)kind, &slice->opener.participant, key_hash);
+    /* A note's key is its kind, the participant and the entry's key hash. Find the next note that
+     * has the same first two parts. */
     enum fc_err err = fc_note_next(slice->opener.view, key.len - sizeof *key_hash, &key);
     if (err == FC_OK)
         *key_hash = fc_note_key_last(&key);
@@ -176,6 +181,7 @@ static enum fc_err step_pass(struct fc_view_slice *slice, struct progress *progr
         slice->opener.gained_keys = false;
         return err;
     }
+    /* FC_E_AGAIN leaves the search to the next step. FC_E_MISSING ends the phase. */
     if (err != FC_E_MISSING)
         return err == FC_E_AGAIN ? FC_OK : err;
 
@@ -203,8 +209,8 @@ enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *
     if (err != FC_OK || has_reached(&progress, current))
         return err;
 
-    /* A change of visibility must be committed even if no entry changes. `changed` asks for
-     * that. */
+    /* The caller commits only if `changed` is set. A change in which of the feed's versions are
+     * visible must be committed even if no entry changes. */
     if (progress.stamp.contested != current->contested ||
         progress.stamp.visible_to != current->visible_to)
         opener->changed = true;

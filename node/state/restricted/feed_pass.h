@@ -1,10 +1,13 @@
-/* A pass brings one feed of a private view up to date with its source, the public replica. It goes
- * from one stamp to a later one. A stamp (store/derived/views/feed_stamp.h) summarises the feed's
- * state in the source: its version, takedowns, missing contents and visibility.
+/* A private view is a local replica with the restricted offers that one reading key decrypts. A
+ * pass brings one feed of such a view up to date with its source, the public replica.
  *
- * If the new stamp "continues" the old one, the pass reads only the changes in between. Otherwise
- * it reads all entries, and rechecks all that the view has. Its progress is stored in the view with
- * the changes it makes, so it can stop after any entry, and resumes after a crash. */
+ * A pass goes from one stamp to a later one. A stamp (store/derived/views/feed_stamp.h) summarises
+ * the feed's state in the source: its version, takedowns, missing contents and visibility. A stamp
+ * "continues" an earlier one if the source can list all changes between them. The pass then reads
+ * only those changes. Otherwise it reads all entries, and rechecks all that the view has.
+ *
+ * The progress is stored in the view together with the changes, so a pass can stop after any entry,
+ * and resumes after a crash. */
 #ifndef FC_NODE_STATE_RESTRICTED_FEED_PASS_H
 #define FC_NODE_STATE_RESTRICTED_FEED_PASS_H
 

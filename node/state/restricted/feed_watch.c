@@ -59,10 +59,12 @@ static enum fc_err refresh_stamp(struct fc_feed_watch *watch, struct fc_watched_
     if (err != FC_OK || fc_feed_stamp_eq(&feed->stamp, &current))
         return err;
 
-    /* If the new stamp continues the old one, only the changes in between need a search, and one
-     * that is under way can go on. Otherwise all entries are searched (`since` is 0). */
+    /* A stamp "continues" an earlier one if the source can list all changes between them. Only
+     * those changes then need a search, and a search that is under way can go on. Otherwise all
+     * entries are searched (`since` is 0). */
     bool continues = fc_feed_stamp_continues(&feed->stamp, &current);
     if (feed->changed_round) {
+        /* The feed is known to have encrypted entries, so the views must follow the change. */
         feed->changed_round = ++watch->round;
     } else if (!feed->needs_search || !continues) {
         feed->since = continues ? feed->stamp.version : 0;
@@ -77,6 +79,7 @@ static enum fc_err refresh_stamp(struct fc_feed_watch *watch, struct fc_watched_
     return FC_OK;
 }
 
+/* Records that the feed has encrypted entries, which ends its search for good. */
 static enum fc_err mark_encrypted(struct fc_feed_watch *watch, struct fc_watched_feed *feed)
 {
     set_needs_search(watch, feed, false);
@@ -94,6 +97,7 @@ enum fc_err fc_feed_watch_add(struct fc_feed_watch *watch, const struct fc_hash 
     return mark_encrypted(watch, feed);
 }
 
+/* If the arrival is a head, appends its participant's id to the buffer `ids`. */
 static enum fc_err append_feed_id(void *ids, const struct fc_arrival *arrival)
 {
     if (arrival->type == FC_RECORD_HEAD)
@@ -181,6 +185,8 @@ enum fc_err fc_feed_watch_update(struct fc_feed_watch *watch, uint64_t deadline_
 {
     struct fc_arrival_mark mark = fc_replica_arrival_mark(watch->source);
     uint64_t side_changes = fc_derived_side_changes(watch->source);
+    /* The log's epoch changes after a restore or repair, which makes the old position
+     * meaningless. */
     bool is_new_log = mark.epoch != watch->mark.epoch || mark.index < watch->mark.index;
     if (is_new_log)
         watch->round++;

@@ -71,7 +71,7 @@ static enum fc_err read_offer_link(struct fc_replica *view, const struct fc_hash
     struct fc_buf buf = {0};
     struct fc_note_key key = fc_note_key(FC_OPENED_OFFER, participant, outer_key_hash);
     enum fc_err err = fc_opened_link_get(view, &key, &buf, out);
-    out->group_keys = (struct fc_span){0};
+    out->group_keys = (struct fc_span){0}; /* it points into `buf` */
     fc_buf_finish(&buf);
     return err == FC_OK && out->state != FC_OPENED_READ ? FC_E_MISSING : err;
 }

@@ -1,6 +1,10 @@
-/* Links between encrypted entries in the public replica ("outer") and the decrypted ("opened")
- * offers that a private view holds under their real keys ("inner"). Links are stored as notes, the
- * view's bookkeeping rows (store/derived/views/notes.h). */
+/* The bookkeeping of a private view, which is a local replica with the restricted offers that one
+ * reading key has decrypted ("opened").
+ *
+ * The public replica, `source`, stores an encrypted entry under an opaque "outer" key. The view
+ * shows the decrypted offer under its "real" key, which the publisher chose. For each encrypted
+ * entry the view keeps a link, which records the result of decrypting it and its real key. Links
+ * are stored as notes, the view's bookkeeping rows (store/derived/views/notes.h). */
 #ifndef FC_NODE_STATE_RESTRICTED_OPENED_LINKS_H
 #define FC_NODE_STATE_RESTRICTED_OPENED_LINKS_H
 
@@ -31,23 +35,23 @@ enum fc_opened_note {
     FC_OPENED_TOTALS = 't',   /* -> struct fc_opened_totals */
 };
 
-/* The result of the last attempt to decrypt an entry. The values are stored, and their order
- * matters. */
+/* The result of the last attempt to decrypt an entry. The values are stored. Their order matters:
+ * from FC_OPENED_LOCKED onwards, the entry's content was available. */
 enum fc_opened_state {
-    FC_OPENED_NONE,
+    FC_OPENED_NONE,     /* the entry has no link */
     FC_OPENED_PENDING,  /* its content has not arrived */
     FC_OPENED_WITHHELD, /* by a takedown or a block */
     FC_OPENED_LOCKED,   /* not encrypted to this reader */
-    FC_OPENED_DAMAGED,
-    FC_OPENED_READ, /* decrypted */
+    FC_OPENED_DAMAGED,  /* its content is invalid */
+    FC_OPENED_READ,
 };
 
 struct fc_opened_link {
     enum fc_opened_state state;
-    fc_version version;
-    struct fc_hash commitment;    /* of the outer entry */
-    struct fc_hash real_key_hash; /* of an offer that was read */
-    struct fc_span group_keys;    /* of a group that was read */
+    fc_version version;           /* the encrypted entry's version */
+    struct fc_hash commitment;    /* the hash that identifies the encrypted entry's content */
+    struct fc_hash real_key_hash; /* set for a decrypted offer */
+    struct fc_span group_keys;    /* set for a decrypted group */
 };
 
 /* Reads a link. `out->group_keys` points into `buf`. A link that does not exist is returned with

@@ -12,8 +12,8 @@
 enum {
     SLICE_US = 15 * 1000,       /* publishers and peers wait for one slice and its commit */
     LONG_SLICE_US = 250 * 1000, /* when nobody waits */
-    PAUSE_US = 2 * 1000,
-    POLL_US = 1000 * 1000,
+    PAUSE_US = 2 * 1000,        /* between slices, while work remains */
+    POLL_US = 1000 * 1000,      /* between checks of the key files */
 };
 
 void fc_private_views_log_to(struct fc_private_views *views, const struct fc_log *log)
@@ -71,8 +71,8 @@ uint64_t fc_private_views_due_us(struct fc_private_views *views)
                                                                   : views->next_poll_us;
 }
 
-/* Returns FC_E_AGAIN until the watch has searched every feed once. Before that, a view cannot know
- * that it is complete. */
+/* Updates the watch. Returns FC_E_AGAIN until it has searched every feed for encrypted entries
+ * once. Before that, a view cannot know that it is complete. */
 static enum fc_err update_watch(struct fc_private_views *views, uint64_t deadline_us)
 {
     enum fc_err err = fc_feed_watch_update(&views->watch, deadline_us);
@@ -101,7 +101,8 @@ static void run_slice(struct fc_private_views *views, uint64_t now_us)
             break;
         /* A view keeps its turn if another has jumped the queue. */
         views->turn = view == views->list[index] ? index + 1 : index;
-        /* Clear the flag, so that other views get turns between its readers' attempts. */
+        /* A reader sets the flag again each time that it is refused. Clearing it here gives the
+         * other views their turns in between. */
         view->reader_waiting = false;
         err = fc_view_update(views, view, deadline_us);
         if (fc_clock_mono_us() >= deadline_us)
@@ -160,7 +161,9 @@ enum fc_err fc_private_views_catch_up(struct fc_private_views *views)
     return catch_up_range(views, 0, views->count, UINT64_MAX);
 }
 
-/* Reads all keys only if this participant's are not the known ones. */
+/* Compares the participant's key files with its views, which are adjacent in the list. If they
+ * differ, reloads the keys of all participants. Returns FC_E_MISSING if the participant has no
+ * key. */
 static enum fc_err load_keys_of(struct fc_private_views *views, const struct fc_hash *participant)
 {
     struct fc_reading_keys keys;
@@ -198,6 +201,7 @@ enum fc_err fc_private_views_reindex(struct fc_private_views *views)
     return err;
 }
 
+/* Erases the remains of removed offers from one view's files. */
 static enum fc_err scrub_view(struct fc_private_views *views, struct fc_private_view *view)
 {
     enum fc_err err = fc_view_pool_acquire(views, view, false);
@@ -209,7 +213,8 @@ static enum fc_err scrub_view(struct fc_private_views *views, struct fc_private_
     fc_view_pool_release(views, view);
     if (err != FC_E_CORRUPT)
         return err;
-    view->damaged = true; /* deleting its files erases them too */
+    /* The update deletes a damaged view's files and rebuilds it, which erases the text too. */
+    view->damaged = true;
     return fc_view_update(views, view, UINT64_MAX);
 }
 
@@ -233,6 +238,8 @@ static enum fc_err read_counts(struct fc_private_views *views, struct fc_private
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Counts the feeds that the watch has yet to search, and those that changed after the view last
+ * caught up. The watch numbers all changes with its counter `round`. */
 static uint64_t count_backlog(const struct fc_feed_watch *watch, const struct fc_private_view *view)
 {
     uint64_t feeds = watch->unsearched_count;

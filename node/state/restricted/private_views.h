@@ -1,5 +1,7 @@
-/* A node's private views: for each reading key, HOME/views/NAME holds the restricted offers that
- * the key opens, as a derived replica with its own search index (README.md). */
+/* A node's private views. For each reading key, HOME/views/NAME holds the decrypted restricted
+ * offers that the key opens. A view is a local replica with its own search index, which is computed
+ * from the public replica and never sent to peers (README.md). It is unrelated to a node's view of
+ * its peers. */
 #ifndef FC_NODE_STATE_RESTRICTED_PRIVATE_VIEWS_H
 #define FC_NODE_STATE_RESTRICTED_PRIVATE_VIEWS_H
 
@@ -8,7 +10,7 @@
 #include "store/core/replica/reader.h"
 
 enum {
-    FC_PRIVATE_VIEWS_OPEN_MAX = 32, /* others are opened when needed, in place of unused ones */
+    FC_PRIVATE_VIEWS_OPEN_MAX = 32, /* views open at once; an unused one is closed to make way */
     FC_PRIVATE_SNAPSHOT_VIEWS_MAX = 8,
 };
 
@@ -50,10 +52,12 @@ FC_MUST_USE enum fc_err fc_private_views_scrub(struct fc_private_views *views);
 struct fc_private_view_status {
     const char *name; /* of its key */
     struct fc_hash participant;
-    uint64_t entries, damaged, waiting; /* see struct fc_opened_totals */
-    uint64_t backlog;                   /* feeds with changes that it has yet to follow */
-    bool ready;                         /* readers are served */
-    enum fc_err failure;                /* of the last attempt to update it */
+    /* The number of decrypted offers, of invalid encrypted entries, and of encrypted entries whose
+     * content has not arrived. */
+    uint64_t entries, damaged, waiting;
+    uint64_t backlog;    /* feeds with changes that it has yet to follow */
+    bool ready;          /* readers are served */
+    enum fc_err failure; /* of the last attempt to update it */
 };
 
 /* Calls `visit` for each view, in order of name. If the node is not `running`, the counts are read
@@ -68,6 +72,7 @@ FC_MUST_USE enum fc_err fc_private_views_status(
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_private_views_sweep(const struct fc_home *home);
 
+/* Read access to several views, each as it was at one commit. */
 struct fc_private_snapshot {
     struct fc_replica *views[FC_PRIVATE_SNAPSHOT_VIEWS_MAX];
     size_t count;
@@ -77,9 +82,10 @@ struct fc_private_snapshot {
     struct fc_reader *readers[FC_PRIVATE_SNAPSHOT_VIEWS_MAX];
 };
 
-/* Opens the last commit of each view of `participants` for reading, in their order, attached to
- * `source` (store/derived/views/derived.h). A participant without a key file adds no view. The
- * snapshot is empty if `views` is NULL, and after an error.
+/* Opens the views of `participants` for reading, in that order, each at its last commit. The views
+ * borrow their ledger from `source`, the caller's handle on the public replica. A participant
+ * without a reading key file adds no view. The snapshot is empty if `views` is NULL, and after an
+ * error.
  *
  * Returns FC_E_BOUND if there are too many keys, and FC_E_AGAIN if a view is being built or cannot
  * be kept up to date. Also fails with FC_E_IO or FC_E_NOMEM. */

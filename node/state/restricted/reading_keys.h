@@ -22,7 +22,7 @@ struct fc_reading_key {
 struct fc_reading_keys {
     struct fc_reading_key *list; /* sorted by name */
     size_t count;
-    size_t unusable; /* files that are damaged, sealed or readable by others */
+    size_t unusable; /* files that are damaged, passphrase-protected or readable by others */
 };
 
 /* Loads the keys of one participant, or of all if `participant` is NULL. Finish `out` after use.

@@ -26,17 +26,19 @@ static enum fc_err acquire_view(struct fc_private_snapshot *snapshot, struct fc_
     if (snapshot->count == FC_PRIVATE_SNAPSHOT_VIEWS_MAX)
         return FC_E_BOUND;
 
+    /* The final `false` means that a missing store is not created. A damaged view is flagged for
+     * the writing thread to rebuild. */
     enum fc_err err = view->ready ? fc_view_pool_acquire_locked(views, view, false) : FC_E_AGAIN;
     if (fc_view_error_is_damage(err)) {
         view->damaged = true;
         err = FC_E_AGAIN;
     }
     if (err != FC_OK) {
-        view->reader_waiting = true;
+        view->reader_waiting = true; /* this view is then updated before the others */
         return err;
     }
 
-    view->last_read = ++views->reads;
+    view->last_read = ++views->reads; /* the least recently read view is closed first */
     /* Reuse a spare reader if there is one; otherwise begin_reading opens one. */
     snapshot->readers[snapshot->count] =
         view->spare_count > 0 ? view->spare[--view->spare_count] : NULL;
