@@ -60,7 +60,8 @@ static void report_crash(const struct fc_module_call *call, size_t index)
     (void)written;
 }
 
-/* After the return, a faulting instruction runs again and reaches the previous handler. */
+/* Reports the crash if a module was running, and restores the previous handler. When this returns,
+ * the faulting instruction runs again, and its signal reaches that handler. */
 static void on_signal(int number, siginfo_t *info, void *context)
 {
     const struct fc_module_call *call = current_call;

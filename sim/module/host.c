@@ -1,3 +1,7 @@
+/* Translates the events of struct fc_spread_ops into calls of the module's callbacks. The opaque
+ * struct fc_spread is a struct fc_module_node here. Its member `public` is the part that the module
+ * sees. Its member `light` is the light node that it runs on, or NULL on a full node, and
+ * `light->light` is the state that all light nodes share. */
 #include "sim/module/host.h"
 
 #include "sim/module/crash.h"
@@ -37,7 +41,7 @@ static const struct fedcat_protocol *begin_event(struct fc_module_node *node, ui
 }
 
 /* The number by which the module knows a peer. A full node numbers its peers as they appear. */
-static uint32_t peer_number(struct fc_module_node *node, const struct fc_key *key)
+static uint32_t find_or_add_peer(struct fc_module_node *node, const struct fc_key *key)
 {
     if (!key)
         return FEDCAT_NONE;
@@ -69,6 +73,8 @@ static void on_packet(struct fc_spread *spread, uint32_t from, struct fc_span by
         .size = header.size,
         .data = bytes.len > sizeof header ? bytes.data + sizeof header : NULL,
         .data_size = (uint32_t)(bytes.len - sizeof header)};
+    /* Remember the hop count of a message that is still being assembled. `hops` is indexed by the
+     * low byte of the message's number. */
     if (packet.kind == FEDCAT_PART && !fc_light_holds(node->light, packet.message))
         node->hops[(uint8_t)packet.message] = (uint8_t)header.hops;
     CALL(node, on_packet, &node->public, from, &packet);
@@ -88,6 +94,7 @@ static enum fc_err create(const struct fc_spread_host *spread, struct fc_spread 
 
     node->host = host;
     node->spread = *spread;
+    /* A light node passes itself as the context of its callbacks. */
     node->light = node->queue.node = host->config.light ? spread->ctx : NULL;
     node->public =
         (struct fedcat_node){.state = state,
@@ -122,14 +129,15 @@ static void on_open(struct fc_spread *spread, const struct fc_key *key, uint64_t
     struct fc_module_node *node = node_of(spread);
     const struct fedcat_protocol *protocol = begin_event(node, now_us);
     if (protocol->on_connect)
-        CALL(node, on_connect, &node->public, peer_number(node, key));
+        CALL(node, on_connect, &node->public, find_or_add_peer(node, key));
 }
 
 static void on_closed(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);
     const struct fedcat_protocol *protocol = begin_event(node, now_us);
-    uint32_t peer = peer_number(node, key);
+    uint32_t peer = find_or_add_peer(node, key);
+    /* Drop all packets that are queued for this peer, including control packets. */
     fc_send_queue_cancel(&node->queue, peer, FEDCAT_ANY, FEDCAT_ANY, true);
     if (protocol->on_disconnect)
         CALL(node, on_disconnect, &node->public, peer);
@@ -141,6 +149,7 @@ static uint32_t message_number(const struct fc_module_node *node, const struct f
     return (uint32_t)arrival->index - (node->light ? 1 : 0);
 }
 
+/* The node has accepted a new message. `from` is NULL if no peer sent it. */
 static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arrival,
                         enum fc_spread_way way, const struct fc_key *from, uint32_t tag,
                         uint64_t now_us)
@@ -150,9 +159,10 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     uint32_t message = message_number(node, arrival);
     (void)way;
     node->hops[(uint8_t)message] = (uint8_t)fc_spread_hops(tag);
+    /* A full node needs the arrival if the module forwards the message during the call. */
     node->arrival = arrival;
     if (protocol->on_message)
-        CALL(node, on_message, &node->public, message, peer_number(node, from));
+        CALL(node, on_message, &node->public, message, find_or_add_peer(node, from));
     node->arrival = NULL;
 }
 
@@ -164,7 +174,7 @@ static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arri
     (void)tag;
     if (protocol->on_duplicate && node->light)
         CALL(node, on_duplicate, &node->public, message_number(node, arrival),
-             peer_number(node, from));
+             find_or_add_peer(node, from));
 }
 
 /* Handles a control message from a peer that runs a built-in protocol, which a module cannot read.
@@ -178,11 +188,15 @@ static void on_foreign_message(struct fc_spread *spread, const struct fc_key *ke
         node->spread.punish(node->spread.ctx, key, "not of this protocol");
 }
 
+/* The timers are sorted with the earliest last. */
 static bool has_due_timer(const struct fc_module_node *node, uint64_t now_us)
 {
     return node->timer_count > 0 && node->timers[node->timer_count - 1].at_us <= now_us;
 }
 
+/* Sends the queued packets that can leave, and fires the timers that are due. A timer without a
+ * sender (`from`) was set by the module. One with a sender means that the message `tag`, which the
+ * module assembled from parts, has now been verified and can be accepted. */
 static void on_tick(struct fc_spread *spread, uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);

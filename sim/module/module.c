@@ -6,7 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The build renames `fedcat_module` in each shipped source. */
+/* Every module defines the symbol `fedcat_module`. In those that are compiled in, the build renames
+ * it to fc_protocol_NAME. */
 #define DECLARE(name, text) extern const struct fedcat_protocol fc_protocol_##name;
 FC_MODULE_TABLE(DECLARE)
 #define ADDRESS(name, text) &fc_protocol_##name,
@@ -68,6 +69,8 @@ static bool is_allowed(const char *path)
 
 const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *error)
 {
+    /* Loading is confined while the runs in an archive are reproduced: to the unpacked archive with
+     * --run-modules, and otherwise to nothing. */
     if (!is_allowed(path)) {
         fc_error_set(error, FC_E_FORMAT, "%.150s %s", path,
                      confined_to[0] ? "is not a file of the archive"
@@ -131,6 +134,7 @@ static enum fc_err count_params(struct fc_module *module, struct fc_error *error
         if (strcmp(param->name, "file") == 0)
             return fc_error_set(error, FC_E_FORMAT,
                                 "the parameter name 'file' is reserved; rename it");
+        /* FEDCAT_BANDWIDTH is the last valid unit, and `preset` is the default value. */
         if ((unsigned)param->unit > FEDCAT_BANDWIDTH || !param->preset)
             return fc_error_set(error, FC_E_FORMAT, "the parameter '%s' needs a unit and a default",
                                 param->name);

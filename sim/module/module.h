@@ -1,4 +1,6 @@
-/* Protocol modules (sim/protocols/fedcat_module.h): loading and validating them. */
+/* Loads and validates protocol modules. A module is a broadcast protocol for the simulator, written
+ * against sim/protocols/fedcat_module.h. It is either compiled in or loaded from a shared
+ * object. */
 #ifndef FC_SIM_MODULE_MODULE_H
 #define FC_SIM_MODULE_MODULE_H
 
@@ -20,7 +22,7 @@ enum {
 struct fc_module {
     char name[FC_MODULE_NAME_BYTES]; /* as the scenario calls it */
     const struct fedcat_protocol *protocol;
-    uint64_t param[FC_MODULE_PARAMS_MAX];
+    uint64_t param[FC_MODULE_PARAMS_MAX]; /* in the order of `protocol->params` */
     uint32_t param_count, counter_count;
 };
 
@@ -41,8 +43,8 @@ const struct fedcat_protocol *fc_module_shipped(const char *name);
  * returns NULL. */
 const struct fedcat_protocol *fc_module_open(const char *path, struct fc_error *error);
 
-/* Restricts fc_module_open in this process to files below `folder`, a real path that is borrowed.
- * "" allows none, and NULL all. */
+/* Restricts fc_module_open in this process to files below `folder`. The path must be canonical, as
+ * from realpath(), and is borrowed. "" forbids all files, and NULL lifts the restriction. */
 void fc_module_confine(const char *folder);
 
 /* Validates and counts the protocol's parameters and counters, and leaves all values 0. Returns

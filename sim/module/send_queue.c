@@ -12,6 +12,8 @@ bool fc_send_queue_bypass(struct fc_send_queue *queue, const struct fc_queued_pa
     if (!packet->is_whole_message)
         return fc_light_send_packet(node, packet->peer, &packet->header,
                                     fc_span(packet->data, packet->data_size));
+
+    /* A whole message is sent as the built-in protocols send a delta. */
     const struct fc_key key = fc_light_key(packet->peer);
     return fc_light_spread_host(node).push(
         node, &key, &node->light->arrivals[packet->header.message], packet->header.hops);

@@ -1,5 +1,8 @@
-/* A light node's send queue: a module's packets wait here, where they can still be cancelled, until
- * the uplink and their link are free. Packets for one peer keep their order. */
+/* The send queue of a light node (sim/light) that runs a protocol module. The module's packets wait
+ * here until the node's uplink and the link to their peer are free. Until then, the module can
+ * still cancel them. Packets for one peer keep their order.
+ *
+ * A packet is a control packet, one part of a message, or a whole message. A message is a delta. */
 #ifndef FC_SIM_MODULE_SEND_QUEUE_H
 #define FC_SIM_MODULE_SEND_QUEUE_H
 
@@ -31,8 +34,9 @@ bool fc_send_queue_add(struct fc_send_queue *queue, const struct fc_queued_packe
 void fc_send_queue_run(struct fc_send_queue *queue);
 uint64_t fc_send_queue_deadline_us(const struct fc_send_queue *queue); /* UINT64_MAX: empty */
 
-/* Removes matching packets and returns how many; UINT32_MAX matches anything. Control packets are
- * removed only if `with_control` is set, and whole deltas only if `part` is UINT32_MAX. */
+/* Removes the packets that match `peer`, `message` and `part`, and returns their number. UINT32_MAX
+ * in any of the three matches everything. Control packets are removed only if `with_control` is
+ * set. Whole messages are removed only if `part` is UINT32_MAX. */
 uint32_t fc_send_queue_cancel(struct fc_send_queue *queue, uint32_t peer, uint32_t message,
                               uint32_t part, bool with_control);
 void fc_send_queue_finish(struct fc_send_queue *queue);

@@ -66,6 +66,7 @@ void fc_network_free_receiver(struct fc_network_receiver *receiver)
     if (!receiver)
         return;
     for (uint32_t i = receiver->first; i < receiver->count; i++)
+        /* Free the data of the messages that are still waiting. */
         fc_network_forget(&receiver->inbox[i]);
     free(receiver->inbox);
     free(receiver);
@@ -109,18 +110,22 @@ uint64_t fc_network_ready_us(const struct fc_network *network, uint32_t from, ui
 
 /* -- the receiver's downlink ------------------------------------------------------------------ */
 
-/* From a message's first bit to its last, at the rate of the last line before the downlink. */
+/* Returns the time between the arrival of a message's first bit and its last. That depends on the
+ * link's rate or, if the link is unlimited, on the rate of the sender's uplink. */
 static uint64_t duration_us(const struct fc_network *network, const struct fc_happening *message)
 {
-    int end = message->flags & FC_HAPPENS_AT_END;
+    int end = message->flags & FC_HAPPENS_AT_END; /* this bit holds the receiver's end */
     uint64_t bps = network->wires ? network->wires[message->link].bps : 0;
     if (bps == 0)
         bps = network->nodes[network->links[message->link].end[1 - end].node].up_bps;
     return transmission_ns(message->size, bps) / 1000;
 }
 
-/* Queues the event for a message's arrival, and returns when its last bit arrives. If the
- * receiver's downlink is limited, the event is for the first bit instead, and
+/* Queues the event for a message's arrival, and returns when its last bit arrives. That is normally
+ * `last_bit_us`, but the event is delayed until `not_before_us` so that the messages on a link keep
+ * their order.
+ *
+ * If the receiver's downlink is limited, the event is for the first bit instead, and
  * fc_network_enter_downlink takes over from there. */
 uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *message,
                              uint64_t last_bit_us, uint64_t not_before_us)
@@ -139,7 +144,9 @@ uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *me
     return message->at_us + length_us;
 }
 
-/* The downlink receives while the sender still sends, so the slower of the two decides. */
+/* Handles the arrival of a message's first bit, and queues the event again for when the message is
+ * complete. The downlink receives while the sender is still sending, so the message is complete
+ * when the slower of the two has finished. */
 void fc_network_enter_downlink(struct fc_network *network, struct fc_network_receiver *receiver,
                                struct fc_happening *message)
 {

@@ -34,7 +34,8 @@ double fc_sample_exp(double x)
     return ldexp(sum, (int)n);
 }
 
-/* Stirling's series, after the recurrence has moved the argument to where the series is exact. */
+/* Returns ln Gamma(x). Stirling's series is accurate only for large x, so x is first raised to at
+ * least 16, by means of Gamma(x + 1) = x Gamma(x). */
 static double log_gamma(double x)
 {
     double product = 1;
@@ -136,6 +137,7 @@ uint64_t fc_jitter_add(const struct fc_jitter *jitter, struct fc_rng *rng, uint6
         variate = fc_sample_pareto(rng, shape(jitter, 2.5));
         break;
     }
+    /* Only the normal distribution has negative values. At most the whole latency is subtracted. */
     if (variate < 0)
         return latency_us - fc_sample_scale(-variate, jitter->us, latency_us);
     return latency_us + fc_sample_scale(variate, jitter->us, LONGEST_US);

@@ -6,11 +6,12 @@
 
 #include "net/wire/rng.h"
 
-/* Accurate to about 14 digits. */
+/* The natural logarithm and the exponential function, accurate to about 14 digits. */
 double fc_sample_log(double x); /* x > 0 */
 double fc_sample_exp(double x); /* x is clamped to -700..700 */
 
-/* These have mean 1: multiply them by the mean you need. */
+/* The next four functions draw from distributions with mean 1. Use fc_sample_scale for another
+ * mean. */
 double fc_sample_exponential(struct fc_rng *rng);
 
 /* `sigma` is the standard deviation of the logarithm. */

@@ -35,6 +35,7 @@ static void begin_silence(struct fc_network *network, uint32_t index)
 {
     const struct fc_network_config *config = &network->config;
     struct fc_network_end *ends = network->links[index].end;
+    /* `backlogs` is indexed by link, and grows on demand. */
     while (network->backlog_count <= index) {
         if (!fc_list_room_of(network->backlogs, network->backlog_count))
             abort();
@@ -94,12 +95,15 @@ struct fc_network_backlog fc_network_on_silence(struct fc_network *network,
     if (!ends[0].silent || backlog->serial != event->number)
         return none; /* a timer of an earlier silence */
     if (event->kind == FC_HAPPENS_TIMEOUT) {
+        /* The end whose number is in the flags closes the link, unless its node is frozen and
+         * cannot act. */
         if (!network->nodes[event->node].frozen)
             fc_network_time_out(network, event->link, event->flags & FC_HAPPENS_AT_END);
         return none;
     }
 
-    /* A retransmission is due. It is retried while either node still uses the link. */
+    /* A retransmission is due. If it cannot get through, and either node still uses the link, it is
+     * tried again later. After too many tries, both ends lose the link at once. */
     if (!is_passable(network, event->link) && (ends[0].listed || ends[1].listed)) {
         if (backlog->resends <= FC_NETWORK_RESENDS_MAX) {
             schedule_resend(network, event->link);
@@ -110,20 +114,24 @@ struct fc_network_backlog fc_network_on_silence(struct fc_network *network,
     return end_silence(network, event->link);
 }
 
-/* Begins or ends the link's silence if its reachability has changed. With `at_once`, the backlog is
- * delivered immediately: it had reached a frozen machine, and only has to be read. */
-static void update_link_state(struct fc_network *network, uint32_t index, bool at_once)
+/* Begins or ends the link's silence if its reachability has changed.
+ *
+ * A link with a backlog normally stays silent until its next retransmission. `deliver_now` brings
+ * that forward. It is for a node that thaws: the data had reached its machine, and only has to be
+ * read. */
+static void update_link_state(struct fc_network *network, uint32_t index, bool deliver_now)
 {
     const struct fc_network_end *ends = network->links[index].end;
     bool passable = is_passable(network, index), dialling = ends[0].listed && !ends[0].open;
     if (passable && ends[0].silent) {
         if (network->backlogs[index].count == 0)
             end_silence(network, index);
-        else if (at_once)
+        else if (deliver_now)
             set_timer(network, FC_HAPPENS_RESEND, index, 0, 0);
     } else if (!passable && !ends[0].silent && !ends[0].cut) {
-        /* A fixed detection time, or an unfinished dial, loses the link without any
-         * retransmission. */
+        /* In two cases the link is lost without any retransmission: if the scenario models a
+         * perfect failure detector (`silence_us`), or if the dial has not finished. The ends notice
+         * after the time that an unanswered dial takes. */
         if (network->config.silence_us != 0 || dialling)
             fc_network_lose_link(network, index, fc_network_dial_us(network));
         else
@@ -132,12 +140,12 @@ static void update_link_state(struct fc_network *network, uint32_t index, bool a
 }
 
 /* Updates the state of each of the node's links. */
-void fc_network_review(struct fc_network *network, uint32_t node, bool at_once)
+void fc_network_review(struct fc_network *network, uint32_t node, bool deliver_now)
 {
     /* An end's id is twice its link's index, plus 0 or 1. */
     for (uint32_t end_id = network->nodes[node].first, next; end_id != FC_NONE; end_id = next) {
         next = network->links[end_id / 2].end[end_id % 2].next;
-        update_link_state(network, end_id / 2, at_once);
+        update_link_state(network, end_id / 2, deliver_now);
     }
 }
 
@@ -164,6 +172,7 @@ void fc_network_freeze(struct fc_network *network, uint32_t index, bool frozen)
     else
         network->frozen_count--;
     fc_network_review(network, index, true);
+    /* Wake a thawed node with a timer event. */
     if (!frozen)
         fc_network_timer(network, index, network->now_us);
 }
@@ -178,6 +187,8 @@ void fc_network_set_underlay(struct fc_network *network, const struct fc_network
     network->underlay = *underlay;
 }
 
+/* Updates all links after the routes in the underlay, the physical network, have changed. Each end
+ * holds the latency towards itself. */
 void fc_network_reroute(struct fc_network *network)
 {
     const struct fc_network_config *config = &network->config;

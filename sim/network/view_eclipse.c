@@ -14,8 +14,11 @@ enum {
 
 struct victim {
     struct fc_key key;
+    /* Whether a link to the victim is open, and whether the victim has this node as a neighbour. */
     bool open, neighbour;
-    uint64_t ask_at_us, until_us; /* until_us ends the attack; it is 0 if the victim dialled us */
+    /* The earliest time for the next request to become neighbours, and the end of the attack.
+     * `until_us` is 0 for a victim that is known only because it dialled this node. */
+    uint64_t ask_at_us, until_us;
 };
 
 struct fc_view {
@@ -172,7 +175,8 @@ static struct victim *find_or_add_victim(struct fc_view *view, const struct fc_k
     return &view->victims[view->count++];
 }
 
-/* Claims to have no neighbours, so that the victim evicts another peer to make room. */
+/* Asks the victim to become a neighbour, if a request is due. The high priority claims that this
+ * node has no neighbours, so that the victim evicts another peer for it. */
 static void ask_if_due(struct fc_view *view, struct victim *victim, uint64_t now_us)
 {
     const struct fc_view_message ask = {.kind = FC_VIEW_NEIGHBOR, .priority = FC_VIEW_HIGH};

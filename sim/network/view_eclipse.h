@@ -14,17 +14,19 @@ struct fc_view_eclipse_config {
     const struct fc_view_ops *honest;
     void *ctx;
     uint32_t node; /* the attacker's number, passed to the callbacks */
-    /* The answer for a peer must not change once it can be dialled. */
+    /* Whether the peer with this key is a victim. The answer must not change once the peer can be
+     * dialled. */
     bool (*is_victim)(void *ctx, uint32_t node, const struct fc_key *key);
-    /* Gets the node's victim number `turn`, counted from 0, and the time until which to keep
-     * dialling it. Returns false if that victim has not joined yet. */
+    /* Lists the victims that this attacker should dial. Sets `key` to the one at position `turn`,
+     * counted from 0, and `until_us` to the end of the attack on it. Returns false if that victim
+     * has not joined yet. */
     bool (*target)(void *ctx, uint32_t node, uint64_t turn, struct fc_key *key, uint64_t *until_us);
-    /* Up to `max` colluders to recommend; returns how many. */
+    /* Writes the keys of up to `max` other attackers to `out`, and returns their number. */
     uint32_t (*accomplices)(void *ctx, struct fc_key *out, uint32_t max);
 };
 
-/* The operations of the view. Their `create` has no argument for a configuration, so the next
- * call of it in this thread uses a copy of this one. */
+/* Returns the view's operations. Their `create` function takes no configuration, so `config` is
+ * copied to a thread-local variable, from which the next `create` reads it. */
 const struct fc_view_ops *fc_view_eclipse(const struct fc_view_eclipse_config *config);
 
 #endif
