@@ -15,8 +15,8 @@ enum { ASK_TIMEOUT_MS = 5000, URL_BYTES = 200 };
 
 /* -- this node as a witness -------------------------------------------------------------------- */
 
-/* Opens the operator's feed key, which signs receipts. There is no passphrase, so a sealed key
- * fails. */
+/* Opens the operator's feed key, which signs receipts. This fails if the key file is protected by a
+ * passphrase ("sealed"), because the server has none. */
 static enum fc_err open_operator_key(const struct fc_http_call *call, struct fc_keyfile *key)
 {
     const char *name = fc_http_operator_name(call);
@@ -28,6 +28,7 @@ static enum fc_err open_operator_key(const struct fc_http_call *call, struct fc_
     return is_open ? FC_OK : FC_E_NO_KEY;
 }
 
+/* Answers a request for a head that is not this node's current head of the feed. */
 static void refuse_other_head(struct fc_http_call *call, struct fc_replica *replica,
                               const struct fc_hash *participant)
 {

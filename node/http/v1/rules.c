@@ -16,8 +16,8 @@ static void get_rules(struct fc_http_call *call)
     char href[FC_HTTP_BASE_BYTES + 32];
     if (!replica)
         return;
-    /* The ruling says which rule set is in force. Loading that set may fail, which the response
-     * reports. */
+    /* The ruling is the governors' decision on which rule set is in force. Loading that set may
+     * fail, which the response reports. `true` waits for it to load. */
     (void)fc_ruleset_ruling(fc_replica_ledger(replica), &status.ruling);
     status.err = fc_ruleset_in_force(replica, true, &status.rules, &status.error);
     (void)snprintf(href, sizeof href, "%s/v1/rules/files/", fc_http_root(call));
@@ -34,6 +34,7 @@ void fc_http_reply_ruleset_file(struct fc_http_call *call, const struct fc_rules
     const struct fc_hash hash = fc_ruleset_hash(rules);
     struct fc_buf body = {0};
     char tag[33];
+    /* The ETag is the first half of the rule set's hash. */
     fc_hex(hash.b, 16, tag);
     fc_http_etag(call, tag);
     /* A browser would run scripts in an XML file. */
@@ -60,7 +61,8 @@ static void get_file(struct fc_http_call *call)
     fc_ruleset_release(rules);
 }
 
-/* The state of a POST /v1/validate. */
+/* The state of a POST /v1/validate. post_validate attaches it to the call, validate fills it in on
+ * a job thread, and reply_validated sends the result. */
 struct validation {
     struct fc_ruleset *rules; /* NULL if the federation has none */
     struct fc_span body;
@@ -120,6 +122,7 @@ static void validate(void *kept)
     struct fc_document_validator *validator = NULL;
     struct fc_buf decoded = {0};
 
+    /* Convert the body to UTF-8. */
     enum fc_err err = fc_decode(job->body, &decoded, &input.content);
     if (err == FC_OK)
         err = check_syntax(input.content, &job->syntax_error);

@@ -1,3 +1,10 @@
+/* A query is a list of clauses, all of which must match. A clause is a list of terms, one of which
+ * must match. Each filter becomes one clause, and each of its values one term. So
+ * "format=CSV&format=JSON&license=cc-by" means (CSV or JSON) and cc-by. The `false` passed to
+ * fc_query_clause means that the clause is not negated.
+ *
+ * The read_ functions return false after writing an error message. They also append each accepted
+ * parameter to `filters->address`, the normalised query string. */
 #include "node/http/v1/search_filters.h"
 
 #include <stdio.h>
@@ -53,9 +60,12 @@ static bool check_added(struct reader *reader, enum fc_err err, const char *name
     return err == FC_OK;
 }
 
-/* Adds a parameter's values as alternatives: a hit must have one of them. With `is_facet`, they
- * form a "choice": a clause that is left out when that facet's own values are counted. Without it
- * they count as typed by a user, so that a place is also found by its words. */
+/* Adds the values of the parameter `name` as alternatives: a hit must have one of them.
+ *
+ * `is_facet` is set for a field whose values the results count, as in "CSV (12), JSON (3)". Its
+ * clause is a "choice", which is ignored for those counts, so that the other values remain on
+ * offer. Other parameters are matched like text that a user typed, so that a place is also found by
+ * its words. */
 static bool read_values(struct reader *reader, const char *name, enum fc_query_field field,
                         bool is_facet)
 {
@@ -86,8 +96,9 @@ static bool read_values(struct reader *reader, const char *name, enum fc_query_f
     return true;
 }
 
-/* Sets `*day` to the first day of the date in "FIELD_from", or to the last day of that in
- * "FIELD_to". An absent parameter leaves it unchanged. */
+/* Reads "FIELD_to" if `is_upper`, and otherwise "FIELD_from". A date such as "2026" spans many
+ * days: `*day` is set to the last of them for an upper bound, and to the first for a lower one. An
+ * absent parameter leaves it unchanged. */
 static bool read_date_bound(struct reader *reader, const char *field, bool is_upper, int32_t *day)
 {
     char name[32];

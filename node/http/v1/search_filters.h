@@ -14,12 +14,13 @@
     FC_FACET_TABLE(FC_FACET_NAME)                                                                  \
     FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES) "bbox", "licence", "place_name", "price_max",
 
+/* The options and results of fc_search_filters_read. */
 struct fc_search_filters {
     bool from_form; /* ignore empty values, which a form sends for its empty fields */
     /* If not NULL, receives the parameters as a query string, in a fixed order, so that equal
      * searches have equal URLs. */
     struct fc_buf *address;
-    char fault[FC_SEARCH_FAULT_BYTES];
+    char fault[FC_SEARCH_FAULT_BYTES]; /* receives the error message */
 };
 
 /* Adds a clause to `query` for each filter in the request. On failure it returns false, and

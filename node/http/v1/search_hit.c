@@ -1,5 +1,6 @@
-/* A search hit as JSON. Hits are most of a response, so their fixed members are appended as
- * literals, which need no checks or escaping. */
+/* Writes a search hit as JSON. Hits are most of a response, so for speed the put_ functions append
+ * to the output buffer directly, with the members' names as literals that need no escaping. The
+ * write_ functions use the ordinary JSON writer. */
 #include <string.h>
 
 #include "node/control/render/attestations.h"
@@ -51,6 +52,7 @@ static void put_time(struct fc_buf *out, uint64_t wall_ms)
     put_text(out, wall_ms ? fc_date_text(wall_ms, text) : NULL);
 }
 
+/* Appends a text together with its marks, the ranges in it that matched the query. */
 static void put_highlighted(struct fc_buf *out, const struct fc_query_text *text)
 {
     fc_json_put_span(put_raw(out, "{\"text\":"), text->text);
@@ -163,7 +165,8 @@ static void put_validity_and_card(struct fc_buf *out, const struct fc_query_hit 
     put_text(put_raw(out, ",\"modified\":"), fc_card_next(&card, FC_CARD_MODIFIED));
 }
 
-/* The provider's self-description and the key facts, which only results over HTTP have. */
+/* Writes which entry describes the provider, and the hit's key facts. Only results over HTTP have
+ * these members. */
 static void write_provider_and_facts(struct fc_json *json, const struct fc_query_hit *hit)
 {
     if (!fc_hash_is_zero(&hit->provider_participant))
@@ -193,7 +196,8 @@ static void write_duplicates(struct fc_json *json, const struct fc_query_hit *hi
 }
 
 /* Leaves the object open, for the caller to add to and close. `root` is the path that the server's
- * links start with, or NULL if the result is not for HTTP. */
+ * links start with, or NULL if the result is not for HTTP. `check` has the results of checking the
+ * entry's signature and credential status. */
 void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
                         const struct fc_hit_check *check)
 {

@@ -1,4 +1,5 @@
-/* Public API for harvested sources. */
+/* Helpers for the routes that show the catalogues that this node harvests. Sources that a provider
+ * added in the browser are not shown on these routes. */
 #ifndef FC_NODE_HTTP_V1_SOURCES_H
 #define FC_NODE_HTTP_V1_SOURCES_H
 

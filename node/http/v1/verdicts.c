@@ -1,10 +1,13 @@
-/* An entry's verdict under the federation's rules, and the reports of violations. */
+/* Routes for an entry's verdict under the federation's rules, and for reports of the violations of
+ * a participant or a source.
+ *
+ * The argument `false` in the calls of the verdict functions means "do not wait for the rule set to
+ * load". They return FC_E_AGAIN instead, and the client is asked to retry. */
 #include "node/control/rpc/verdicts.h"
 #include "node/http/v1/sources.h"
 #include "node/http/v1/v1.h"
 
-/* Sends `body`, or the response for `err`. Frees `body` either way. The handlers do not wait for
- * the rule set to load (their argument `false`), and get FC_E_AGAIN instead. */
+/* Sends `body`, or the response for `err`. Frees `body` either way. */
 static void reply_report(struct fc_http_call *call, enum fc_err err, struct fc_buf *body,
                          const char *not_found_message)
 {

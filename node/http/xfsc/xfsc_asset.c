@@ -1,13 +1,16 @@
-/* Loads entries as XFSC assets, and finds them by id.
+/* Loads entries as assets for the XFSC Federated Catalogue API, and finds them by id.
  *
- * An id can match an entry in two ways: the entry is "keyed" by it, or is "about" it, as a
- * credential is about its subject. Any participant may publish under any id, so there can be many
- * matches, and their order decides which one a client gets.
+ * An id can match an entry in two ways. The entry is "keyed" by the id if that is its key. It is
+ * "about" the id if that is its subject, as with a credential; finding those needs the search
+ * index. Any participant may publish under any id, so there can be many matches, and their order
+ * decides which one a client gets. Participants are ordered as follows:
+ * 1. The participant passed as `first`, normally the caller.
+ * 2. The "owners" of the id: participants whose certificate has the id's domain.
+ * 3. All others, by precedence (precedence.h).
  *
- * The participant `first`, normally the caller, leads. The rest follow by precedence
- * (precedence.h), which starts with the "owners": those whose certificate has the id's domain. The
- * caller and the owners together are called "preferred". A DID document, or "identity", that is
- * keyed by the id is listed after the credentials about that DID. */
+ * The first two groups are called "preferred". A DID document that is keyed by the id is listed
+ * after the credentials about that DID. To "report" an entry is to pass it to the callback
+ * `each`. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,7 +22,7 @@
 #include "store/util/list.h"
 
 /* How long a request waits for the search index: well below the usual client timeout of 30 s. */
-enum { READING_MS_MAX = 10 * 1000 };
+enum { INDEX_WAIT_MS_MAX = 10 * 1000 };
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
@@ -42,19 +45,21 @@ static enum fc_err explain_missing_content(struct fc_replica *replica, enum fc_e
     return FC_OK;
 }
 
+/* Fills in `out` for an entry. Its spans point into `storage`. If the content is unavailable, or
+ * `with_content` is false, the function still succeeds, and `out->lack` explains the gap. */
 enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash *participant,
                                const struct fc_entry *entry, bool read, struct fc_buf *hold,
                                struct fc_xfsc_asset *out)
 {
     struct fc_participant member;
-    struct fc_news news;
+    struct fc_news arrival;
     char urn[FC_XFSC_URN_BYTES] = "";
     struct fc_span publisher = fc_span_str(urn);
     *out = (struct fc_xfsc_asset){.participant = *participant, .entry = *entry};
     if (fc_ledger_participant(fc_replica_ledger(replica), participant, &member) == FC_OK)
         publisher = fc_xfsc_participant_id(&member, urn);
-    if (fc_replica_news_arrival(replica, participant, entry->version, &news) == FC_OK)
-        out->changed_ms = news.accepted_ms;
+    if (fc_replica_news_arrival(replica, participant, entry->version, &arrival) == FC_OK)
+        out->changed_ms = arrival.accepted_ms;
 
     /* `hold` stores the publisher's id, followed by the content. */
     fc_buf_clear(hold);
@@ -72,13 +77,13 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
 
 /* -- look-up ----------------------------------------------------------------------------------- */
 
-/* Returns true if the search index is ready. Otherwise the request is suspended until `again` runs,
+/* Returns true if the search index is ready. Otherwise the request is suspended until `retry` runs,
  * or is refused because it has waited too long. */
-bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again)
+bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *retry)
 {
     if (fc_replica_index_state(replica) == FC_INDEX_READY)
         return true;
-    if (!fc_asset_index_waits(call, replica, READING_MS_MAX, again)) {
+    if (!fc_asset_index_waits(call, replica, INDEX_WAIT_MS_MAX, retry)) {
         fc_http_set(call, "Retry-After", "10");
         fc_xfsc_refuse(call, 503, "server_error",
                        "This node is rebuilding its search index; try again later.");
@@ -134,7 +139,7 @@ enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
 /* -- result order ------------------------------------------------------------------------------ */
 
 /* Bits that select matches: ordinary entries, those that were taken down, and DID documents. */
-enum category { AVAILABLE = 1, WITHHELD = 2, IDENTITIES = 4, ALL_CATEGORIES = 7 };
+enum category { AVAILABLE = 1, TAKEN_DOWN = 2, DID_DOCUMENTS = 4, ALL_CATEGORIES = 7 };
 
 struct match_list {
     struct fc_replica *replica;
@@ -166,6 +171,7 @@ static struct match new_match(const struct match_list *match_list,
         .is_first = match_list->first && fc_hash_eq(match_list->first, participant)};
 }
 
+/* Whether the media type is that of a DID document. */
 bool fc_xfsc_is_identity(struct fc_span media_type)
 {
     return fc_span_begins(media_type, fc_span_str("application/did"));
@@ -185,9 +191,9 @@ static enum fc_err add_match(void *ctx, const struct fc_hash *participant,
     match.key_hash = entry->key_hash;
     match.version = entry->version;
     if (fc_xfsc_is_identity(entry->media_type))
-        match.category = IDENTITIES;
+        match.category = DID_DOCUMENTS;
     else if (entry->state == FC_CONTENT_REFUSED)
-        match.category = WITHHELD;
+        match.category = TAKEN_DOWN;
     else
         match.category = AVAILABLE;
     match_list->items[match_list->count++] = match;
@@ -233,9 +239,10 @@ static enum fc_err report_matches(const struct match_list *match_list, unsigned 
     return err;
 }
 
-/* Collects and sorts the entries that are about the id. Each preferred participant is searched
- * separately, so that the entries of others cannot use up its limit. Returns FC_E_BOUND if the list
- * is incomplete. */
+/* Collects and sorts the entries that are about the id. The preferred participants' entries are
+ * always collected, and the rest only if `publishers` includes OTHERS. One search returns a limited
+ * number of entries, so each preferred participant gets its own, which others cannot crowd out.
+ * Returns FC_E_BOUND if the list is incomplete. */
 static enum fc_err collect_about(struct match_list *match_list, enum publishers publishers)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(match_list->replica);
@@ -307,12 +314,12 @@ enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
 
     for (enum publishers publishers = PREFERRED; publishers <= OTHERS && err == FC_OK;
          publishers++) {
-        err = report_matches(&keyed, AVAILABLE | WITHHELD, publishers, each, ctx);
+        err = report_matches(&keyed, AVAILABLE | TAKEN_DOWN, publishers, each, ctx);
         if (err == FC_OK)
             err = report_matches(&about, ALL_CATEGORIES, publishers, each, ctx);
     }
     if (err == FC_OK)
-        err = report_matches(&keyed, IDENTITIES, ANYONE, each, ctx);
+        err = report_matches(&keyed, DID_DOCUMENTS, ANYONE, each, ctx);
 
     free(keyed.items);
     free(about.items);
@@ -335,13 +342,13 @@ static enum fc_err count_and_report(void *ctx, const struct fc_hash *participant
     return counter->each(counter->ctx, participant, entry);
 }
 
-/* Whether only third parties use the id as a key although its domain has an owner, whose
- * credentials about the id must then come first. */
+/* Whether the id's domain has an owner, but only third parties have assets keyed by the id. The
+ * owner's credentials about the id must then come first. */
 static bool is_squatted(const struct match_list *keyed)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(keyed->replica);
     for (size_t i = 0; i < keyed->count; i++)
-        if (keyed->items[i].category != IDENTITIES && is_preferred(&keyed->items[i]))
+        if (keyed->items[i].category != DID_DOCUMENTS && is_preferred(&keyed->items[i]))
             return false;
     for (size_t i = 0; keyed->count > 0 && i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant participant;
@@ -356,19 +363,21 @@ static bool is_squatted(const struct match_list *keyed)
 static bool has_asset(const struct match_list *keyed)
 {
     for (size_t i = 0; i < keyed->count; i++)
-        if (keyed->items[i].category != IDENTITIES)
+        if (keyed->items[i].category != DID_DOCUMENTS)
             return true;
     return false;
 }
 
-/* Looks up the id in the request's path. The entries keyed by it are reported by category:
- * available, taken down, DID documents. In two cases, entries about the id come before them:
- * - No asset is keyed by it: everyone's entries about it are reported.
- * - Only third parties' assets are (is_squatted): those of the preferred participants are.
+/* Looks up the id in the request's path. The entries keyed by it are reported in this order:
+ * available ones, those taken down, DID documents. In two cases, entries about the id are reported
+ * before them:
+ * - If nothing but DID documents is keyed by the id, everyone's entries about it come first.
+ * - If the id is squatted (see is_squatted), the preferred participants' entries about it come
+ *   first.
  *
  * FC_E_BOUND, from a limit or from `each`, ends the list and sets `found->truncated`. Returns false
- * if the request was refused, or is suspended until `again` runs. */
-bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
+ * if the request was refused, or is suspended until `retry` runs. */
+bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *retry,
                   fc_asset_found *each, void *ctx, struct fc_xfsc_found *found)
 {
     struct counter counter = {.each = each, .ctx = ctx};
@@ -379,7 +388,7 @@ bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http
     *found = (struct fc_xfsc_found){.about = false};
     enum fc_err err = fc_xfsc_by_id(replica, keyed.id, keyed.first, add_match, &keyed);
     if (err == FC_OK && (!has_asset(&keyed) || is_squatted(&keyed))) {
-        if (!fc_xfsc_ready(call, replica, again)) {
+        if (!fc_xfsc_ready(call, replica, retry)) {
             free(keyed.items);
             return false;
         }
@@ -388,7 +397,7 @@ bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http
         found->about = counter.count > 0;
     }
 
-    for (unsigned category = AVAILABLE; category <= IDENTITIES && err == FC_OK; category <<= 1)
+    for (unsigned category = AVAILABLE; category <= DID_DOCUMENTS && err == FC_OK; category <<= 1)
         err = report_matches(&keyed, category, ANYONE, count_and_report, &counter);
     free(keyed.items);
 
