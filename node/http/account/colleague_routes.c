@@ -1,5 +1,9 @@
 /* Routes with which a participant's administrator lists, adds and removes colleagues, and replaces
- * their tokens. An administrator can grant only the roles that they have themselves. */
+ * their tokens. A colleague is the holder of a token that has a role for that participant. An
+ * administrator can grant only the roles that they have themselves.
+ *
+ * Tokens and grants are files, so every handler passes its work to a job thread with fc_http_work.
+ * There run_job does the work, and afterwards reply_with_result answers the call. */
 #include <pthread.h>
 #include <stdlib.h>
 
@@ -16,13 +20,15 @@ static pthread_mutex_t change_mutex = PTHREAD_MUTEX_INITIALIZER; /* guards token
 /* One request. Replacing a token sets both `adds` and `removes`; listing sets neither. */
 struct job {
     const struct fc_home *home;
-    struct fc_caller admin;
+    struct fc_caller admin; /* who made the request */
     struct fc_hash participant;
     uint64_t now_ms;
+    /* `adds` creates a token for `added`, and `removes` takes the roles away from `removed`. */
     bool adds, removes;
+    /* `colleagues` lists the participant's `count` colleagues as they were before the change. */
     struct fc_colleague added, removed, *colleagues;
     size_t count;
-    char token[FC_TOKEN_TEXT_BYTES];
+    char token[FC_TOKEN_TEXT_BYTES]; /* the new token's secret, if `adds` is set */
     enum fc_err err;
 };
 
@@ -34,7 +40,8 @@ static void job_destroy(void *arg)
     free(job);
 }
 
-/* Creates a job that the call owns. Returns NULL if it has answered the call with an error. */
+/* Creates a job that the call owns, and that fc_http_kept returns later. Returns NULL if it has
+ * answered the call with an error. */
 static struct job *job_create(struct fc_http_call *call, bool adds, bool removes)
 {
     if ((adds || removes) && fc_http_sign_in(call)->oidc.issuer) {
@@ -53,9 +60,10 @@ static struct job *job_create(struct fc_http_call *call, bool adds, bool removes
     return job;
 }
 
-/* Looks up the colleague to remove. It is also copied to `added`, so that a replacement keeps its
- * name and roles, and so that apply_change checks those roles. */
-static enum fc_err find_removed(struct job *job)
+/* Completes job->removed, of which the request gave only the user id, from the list of colleagues.
+ * The colleague is also copied to job->added, so that a replacement token keeps the name and
+ * roles. */
+static enum fc_err load_colleague_to_remove(struct job *job)
 {
     for (size_t i = 0; i < job->count; i++) {
         if (fc_hash_eq(&job->colleagues[i].user, &job->removed.user)) {
@@ -66,6 +74,7 @@ static enum fc_err find_removed(struct job *job)
     return FC_E_MISSING;
 }
 
+/* Whether the administrator has this role for the participant, and may therefore pass it on. */
 static bool may_grant(const struct job *job, enum fc_grant_role role)
 {
     switch (role) {
@@ -81,22 +90,22 @@ static bool may_grant(const struct job *job, enum fc_grant_role role)
 
 /* Lists the colleagues, and then adds, removes or replaces one. The new token is created first, so
  * that a failure locks nobody out. */
-static enum fc_err apply_change(struct job *job)
+static enum fc_err list_and_apply_change(struct job *job)
 {
     if (!may_grant(job, FC_GRANT_ADMIN))
-        return FC_E_DENIED; /* removed since the access check */
+        return FC_E_DENIED; /* the caller has lost the role since the access check */
     enum fc_err err =
         fc_colleagues_list(job->home, &job->participant, &job->colleagues, &job->count);
     if (err == FC_OK && job->removes)
-        err = find_removed(job);
+        err = load_colleague_to_remove(job);
     if (err != FC_OK)
         return err;
 
     /* The caller must have each of the colleague's roles to add or replace them. The same goes for
-     * removing an administrator, which could otherwise leave a role that nobody can grant any
-     * more. */
-    const bool needs_roles = job->adds || job->removed.roles[FC_GRANT_ADMIN];
-    for (enum fc_grant_role role = 0; needs_roles && role < FC_GRANT_ROLES; role++)
+     * removing an administrator, which could otherwise leave a role that nobody can grant any more.
+     * In all three cases, job->added holds the colleague's roles. */
+    const bool must_check_roles = job->adds || job->removed.roles[FC_GRANT_ADMIN];
+    for (enum fc_grant_role role = 0; must_check_roles && role < FC_GRANT_ROLES; role++)
         if (job->added.roles[role] && !may_grant(job, role))
             return FC_E_DENIED;
     if (job->adds && !job->removes && job->count >= FC_COLLEAGUES_MAX)
@@ -113,7 +122,7 @@ static void run_job(void *arg)
 {
     struct job *job = arg;
     pthread_mutex_lock(&change_mutex);
-    job->err = apply_change(job);
+    job->err = list_and_apply_change(job);
     pthread_mutex_unlock(&change_mutex);
 }
 
@@ -131,6 +140,7 @@ static void put_colleague(struct fc_json *json, const char *key,
     fc_json_end(json);
 }
 
+/* Tells the audit log whose access this request changes. */
 static void set_audit_subject(struct fc_http_call *call, const struct job *job)
 {
     const struct fc_colleague *colleague = job->adds ? &job->added : &job->removed;
@@ -229,6 +239,7 @@ static void post_colleague(struct fc_http_call *call)
     fc_http_work(call, run_job, reply_with_result);
 }
 
+/* Replaces a colleague's token, by adding a new one and removing the old one. */
 static void post_token(struct fc_http_call *call)
 {
     if (job_create(call, true, true))

@@ -15,8 +15,8 @@
 
 enum { FORM_BYTES = 32 * 1024, PROGRESS_REQUEST_BYTES = 16 * 1024 };
 
-/* Copies a member without the blanks around it. Returns false if it is absent, empty, too long or
- * not one line. */
+/* Copies the JSON string `key` of the form into `out`, without the blanks around it. Returns false
+ * if the string is absent, empty, too long or not one line. */
 static bool get_line(const struct fc_json_value *form, const char *key, char *out, size_t size)
 {
     const char *text = fc_json_get_text(form, key);
@@ -33,7 +33,9 @@ static bool get_line(const struct fc_json_value *form, const char *key, char *ou
     return true;
 }
 
-/* The applicant's key file is named after the URL, so the URL must also yield such a name. */
+/* Whether `text` has one of the schemes below, something after it, and no space. The applicant's
+ * key file is named after the URL, so fc_hosted_key must also be able to derive a file name from
+ * it. */
 static bool is_url_or_did(const char *text)
 {
     static const char *const schemes[] = {"https://", "http://", "did:"};
@@ -45,34 +47,36 @@ static bool is_url_or_did(const char *text)
     return false;
 }
 
+/* What an applicant has submitted. */
 struct form {
-    struct fc_hosting hosting;
+    struct fc_hosting hosting; /* the application */
     struct fc_contact contact;
-    char user_name[FC_CALLER_TEXT_BYTES]; /* empty: not given */
+    char user_name[FC_CALLER_TEXT_BYTES]; /* the applicant's display name; may be empty */
 };
 
-/* Validates the members in turn. At the first invalid one, answers the call and returns false. */
-static bool read_members(struct fc_http_call *call, const struct fc_json_value *form,
-                         struct form *into)
+/* Validates the fields of the JSON body in turn, and copies them to `form`. At the first invalid
+ * one, answers the call and returns false. */
+static bool read_form_fields(struct fc_http_call *call, const struct fc_json_value *body,
+                             struct form *form)
 {
-    struct fc_hosting *hosting = &into->hosting;
-    if (!get_line(form, "name", hosting->name, sizeof hosting->name)) {
+    struct fc_hosting *hosting = &form->hosting;
+    if (!get_line(body, "name", hosting->name, sizeof hosting->name)) {
         fc_http_fail(call, 422, "NAME", "name must be one line of 1 to %d bytes.",
                      FC_TEXT_BYTES_MAX);
         return false;
     }
-    if (!get_line(form, "country", hosting->country, sizeof hosting->country) ||
+    if (!get_line(body, "country", hosting->country, sizeof hosting->country) ||
         strspn(hosting->country, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != 2) {
         fc_http_fail(call, 422, "COUNTRY", "country must be two capital letters, such as DE.");
         return false;
     }
-    if (!get_line(form, "url", hosting->url, sizeof hosting->url) || !is_url_or_did(hosting->url)) {
+    if (!get_line(body, "url", hosting->url, sizeof hosting->url) || !is_url_or_did(hosting->url)) {
         fc_http_fail(call, 422, "URL", "url must be an HTTP(S) URL or a DID of at most %d bytes.",
                      FC_TEXT_BYTES_MAX);
         return false;
     }
 
-    const char *invalid_member = fc_contact_parse(fc_json_get(form, "contact"), &into->contact);
+    const char *invalid_member = fc_contact_parse(fc_json_get(body, "contact"), &form->contact);
     if (invalid_member) {
         fc_http_fail(call, 422, "CONTACT",
                      "contact.%s is invalid. person, email and register are one line of at most %d "
@@ -80,33 +84,36 @@ static bool read_members(struct fc_http_call *call, const struct fc_json_value *
                      invalid_member, FC_CONTACT_LINE_BYTES_MAX, FC_CONTACT_MESSAGE_BYTES_MAX);
         return false;
     }
-    if (fc_json_get(form, "user_name") &&
-        !get_line(form, "user_name", into->user_name, sizeof into->user_name)) {
+    if (fc_json_get(body, "user_name") &&
+        !get_line(body, "user_name", form->user_name, sizeof form->user_name)) {
         fc_http_fail(call, 422, "USER_NAME", "user_name must be one line of 1 to %zu bytes.",
-                     sizeof into->user_name - 1);
+                     sizeof form->user_name - 1);
         return false;
     }
     return true;
 }
 
 /* Reads and validates the body. Returns false if it has answered the call with an error. */
-static bool read_form(struct fc_http_call *call, struct form *into)
+static bool read_form(struct fc_http_call *call, struct form *form)
 {
-    struct fc_json_value *form = NULL;
+    struct fc_json_value *body = NULL;
     bool valid = false;
-    if (fc_json_parse(fc_http_body(call), &form, NULL) != FC_OK)
+    if (fc_json_parse(fc_http_body(call), &body, NULL) != FC_OK)
         fc_http_fail(call, 400, "JSON", "The body must be JSON with name, country and url.");
     else
-        valid = read_members(call, form, into);
-    into->contact.node = *fc_interop_node_key(fc_http_interop(call));
-    into->hosting.contact = &into->contact;
-    fc_json_free(form);
+        valid = read_form_fields(call, body, form);
+    /* The contact details also record the public key of the node that received them. */
+    form->contact.node = *fc_interop_node_key(fc_http_interop(call));
+    form->hosting.contact = &form->contact;
+    fc_json_free(body);
     return valid;
 }
 
 static void put_application(struct fc_json *json, const struct fc_home *home,
                             const struct fc_charter *charter, const struct fc_hosting *application)
 {
+    /* A decline is a governor's refusal to sign. Declines are filed under the application's
+     * `subject`, the hash that identifies it. */
     struct fc_declines declines = {.count = 0};
     if (application->state == FC_HOSTING_WAITING || application->state == FC_HOSTING_DECLINED)
         fc_declines_read(home, charter, &application->subject, NULL, &declines);
@@ -127,7 +134,8 @@ static void put_application(struct fc_json *json, const struct fc_home *home,
     fc_json_end(json);
 }
 
-/* `application` and `token` may be NULL. */
+/* Answers with the application, or with JSON's null if `application` is NULL. `token` is the secret
+ * of a token that was just created for the applicant, or NULL. */
 static void reply_application(struct fc_http_call *call, unsigned status,
                               const struct fc_charter *charter,
                               const struct fc_hosting *application, const char *token)
@@ -153,12 +161,13 @@ static const struct fc_charter *require_charter(struct fc_http_call *call,
     if (!replica)
         return NULL;
     *ledger = fc_replica_ledger(replica);
-    const struct fc_held *held = fc_ledger_charter(*ledger, NULL);
-    if (!held)
+    const struct fc_held *charter_record = fc_ledger_charter(*ledger, NULL);
+    if (!charter_record)
         fc_http_fail(call, 503, "FEDERATION", "This node has not joined a federation yet.");
-    return held ? &held->charter : NULL;
+    return charter_record ? &charter_record->charter : NULL;
 }
 
+/* Answers a request to apply. `err` is the outcome of storing the application. */
 static void reply_to_submission(struct fc_http_call *call, enum fc_err err,
                                 const struct fc_charter *charter,
                                 const struct fc_hosting *application, const char *token)
@@ -244,6 +253,7 @@ static void post_without_account(struct fc_http_call *call)
     if (err == FC_OK) {
         fc_caller_of_token(&token, &form.hosting.user);
         err = submit_application(call, ledger, &form);
+        /* A token whose application was not stored must not be left behind. */
         if (err != FC_OK && fc_token_revoke(home, token.name) != FC_OK)
             err = FC_E_IO;
     }
@@ -253,6 +263,7 @@ static void post_without_account(struct fc_http_call *call)
     fc_wipe(token_text, sizeof token_text);
 }
 
+/* Parses the body {"subjects": [HASH, ...]}. Returns false if it has another form. */
 static bool read_subjects(struct fc_span body, struct fc_hash *subjects, size_t *count)
 {
     struct fc_json_value *request = NULL;

@@ -1,6 +1,10 @@
-/* Signing in with OpenID Connect. The node stores nothing for a sign-in that is under way: its
- * state, nonce and PKCE verifier are derived from a random cookie, which binds them to the browser.
- * Every outcome redirects to /account, so there is no return URL that another site could choose. */
+/* Routes for signing in with OpenID Connect. get_start sends the browser to the identity provider.
+ * The provider sends it back to get_callback with an authorization code, which the node exchanges
+ * for the user's identity.
+ *
+ * The node stores nothing between these two requests. The state, nonce and PKCE verifier are
+ * derived from a random cookie, which binds them to the browser. Every outcome redirects to
+ * /account, so there is no return URL that another site could choose. */
 #include <stdlib.h>
 
 #include "node/http/auth/oidc_client.h"
@@ -10,13 +14,14 @@
 
 #define CALLBACK_PATH "/v1/session/oidc/callback"
 
+/* One attempt to sign in. Only the callback uses the members from `code` on. */
 struct attempt {
     char redirect_uri[FC_HTTP_BASE_BYTES + sizeof CALLBACK_PATH];
     struct fc_oidc_login login;
     struct fc_oidc *oidc;
-    struct fc_span code;
+    struct fc_span code; /* the authorization code */
     struct fc_web_session session;
-    enum fc_err err;
+    enum fc_err err; /* the outcome of redeem_code */
     char error_text[FC_OIDC_ERROR_BYTES];
 };
 
@@ -28,6 +33,7 @@ static void redirect(struct fc_http_call *call, const char *location)
     fc_http_reply_empty(call, 303);
 }
 
+/* Writes a keyed hash of the cookie, which only this node can compute, as 64 hexadecimal digits. */
 static void derive_from_cookie(const struct fc_http_call *call, const struct fc_hash *cookie,
                                const char *purpose, char out[65])
 {
@@ -82,6 +88,7 @@ static void get_start(struct fc_http_call *call)
 {
     if (!require_oidc(call))
         return;
+    /* Fetching the provider's metadata blocks, so it runs on a job thread before the redirect. */
     if (fc_oidc_needs_refresh(fc_http_sign_in_state(call).oidc))
         fc_http_call_provider(call, fc_oidc_refresh, fc_http_sign_in_state(call).oidc,
                               redirect_to_provider);
@@ -89,6 +96,7 @@ static void get_start(struct fc_http_call *call)
         redirect_to_provider(call);
 }
 
+/* Exchanges the authorization code for the user's identity. Runs on a job thread. */
 static void redeem_code(void *arg)
 {
     struct attempt *attempt = arg;
@@ -96,6 +104,7 @@ static void redeem_code(void *arg)
                                        &attempt->session.caller, attempt->error_text);
 }
 
+/* Logs the error, deletes the login cookie and redirects the browser. */
 static void fail_sign_in(struct fc_http_call *call, const char *error, const char *location)
 {
     fc_log_say(fc_http_sign_in_state(call).log, FC_LOG_WARNING, "sign-in failed: %s", error);
@@ -106,6 +115,7 @@ static void fail_sign_in(struct fc_http_call *call, const char *error, const cha
 static void finish_sign_in(struct fc_http_call *call)
 {
     struct attempt *attempt = fc_http_kept(call);
+    /* The session records a hash of the provider's settings, and ends when they change. */
     attempt->session.credential_hash = fc_http_sign_in_state(call).oidc_settings;
     enum fc_err err =
         attempt->err == FC_OK ? fc_http_start_session(call, &attempt->session) : attempt->err;
@@ -116,6 +126,7 @@ static void finish_sign_in(struct fc_http_call *call)
                      "/account?error=PROVIDER");
 }
 
+/* Handles a callback without a code, in which the provider reports why the sign-in failed. */
 static void report_provider_error(struct fc_http_call *call)
 {
     char error[FC_CALLER_TEXT_BYTES], message[FC_OIDC_ERROR_BYTES];

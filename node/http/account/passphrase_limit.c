@@ -16,7 +16,7 @@ static struct slot {
 } slots[FC_GOVERNORS_MAX];
 
 /* Returns the key's slot. A new key takes over the one that empties first. */
-static struct slot *slot_of(const struct fc_key *key)
+static struct slot *find_or_claim_slot(const struct fc_key *key)
 {
     struct slot *oldest = slots;
     for (struct slot *slot = slots; slot < slots + FC_GOVERNORS_MAX; slot++) {
@@ -32,7 +32,7 @@ static struct slot *slot_of(const struct fc_key *key)
 uint64_t fc_passphrase_limit_take(const struct fc_key *key, uint64_t now_us)
 {
     pthread_mutex_lock(&lock);
-    struct slot *slot = slot_of(key);
+    struct slot *slot = find_or_claim_slot(key);
     uint64_t empty_at_us = (slot->empty_at_us > now_us ? slot->empty_at_us : now_us) + period_us;
     uint64_t limit_us = now_us + FC_GUESSES_MAX * period_us;
     if (empty_at_us <= limit_us)
@@ -46,7 +46,7 @@ uint64_t fc_passphrase_limit_take(const struct fc_key *key, uint64_t now_us)
 void fc_passphrase_limit_refund(const struct fc_key *key)
 {
     pthread_mutex_lock(&lock);
-    struct slot *slot = slot_of(key);
+    struct slot *slot = find_or_claim_slot(key);
     slot->empty_at_us = slot->empty_at_us > period_us ? slot->empty_at_us - period_us : 0;
     pthread_mutex_unlock(&lock);
 }

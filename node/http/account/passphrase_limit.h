@@ -7,8 +7,9 @@
 /* A key allows a burst of FC_GUESSES_MAX wrong guesses, and then one per period. */
 enum { FC_GUESSES_MAX = 5, FC_GUESS_PERIOD_S = 600 };
 
-/* Counts an attempt as wrong before it is made, so that parallel ones cannot exceed the limit.
- * Returns 0 if it may go ahead, and otherwise the seconds to wait. */
+/* Counts an attempt as a wrong guess before the passphrase is tried, so that parallel attempts
+ * cannot exceed the limit. Returns 0 if the attempt may go ahead. Otherwise counts nothing, and
+ * returns the number of seconds to wait. `now_us` is from the monotonic clock. */
 uint64_t fc_passphrase_limit_take(const struct fc_key *key, uint64_t now_us);
 
 /* Takes back one attempt that turned out not to be a wrong guess. */

@@ -29,7 +29,7 @@ enum {
     BODY_BYTES = 2048,
     OUTPUT_BYTES = 64 * 1024 * 1024,
     TIMEOUT_MS = 120 * 1000,
-    TRIAL_TIMEOUT_MS = 600 * 1000,
+    RULE_TRIAL_TIMEOUT_MS = 600 * 1000,
     MESSAGE_BYTES = 600,
     ARGUMENTS_MAX = 16,
 };
@@ -37,17 +37,23 @@ enum {
 /* Commands run one at a time: they rewrite to-sign.fcr, and hashing a passphrase takes much
  * memory. */
 static pthread_mutex_t signing_mutex = PTHREAD_MUTEX_INITIALIZER; /* guards to-sign.fcr */
-static pthread_mutex_t trial_mutex = PTHREAD_MUTEX_INITIALIZER;   /* guards the processor's time */
+/* A trial tests a proposed rule set on the whole catalogue. Only one may run at a time. */
+static pthread_mutex_t trial_mutex = PTHREAD_MUTEX_INITIALIZER; /* guards the processor's time */
 
+/* One request. The call owns it, and fc_http_kept returns it once the job thread is done. */
 struct job {
     const struct fc_home *home;
     char *arguments[ARGUMENTS_MAX + 1]; /* of the next command */
     size_t argument_count;
-    char *key_path, *draft_path; /* the latter is NULL unless the first command drafts a record */
-    struct fc_key key;
-    bool refund_guess; /* a passphrase attempt was counted, and has not proved wrong */
-    struct fc_self_run run;
-    enum fc_err err;
+    /* `key_path` is the governor's key file. `draft_path` is the file to which the first command
+     * writes a new decision, or NULL if the request makes none. */
+    char *key_path, *draft_path;
+    struct fc_key key; /* the public key in `key_path` */
+    /* Every passphrase is counted as a wrong guess before it is tried. While this flag is set,
+     * job_destroy takes that count back. It is cleared if the passphrase really was wrong. */
+    bool refund_guess;
+    struct fc_self_run run; /* the child process: its input, outputs and exit status */
+    enum fc_err err; /* a failure to prepare or run the command, as opposed to its exit status */
 };
 
 static void clear_command(struct job *job)
@@ -89,6 +95,7 @@ __attribute__((format(printf, 2, 3))) static void add_argument(struct job *job, 
     va_end(values);
 }
 
+/* Discards the previous command and its output, and starts the arguments of `fedcat NAME`. */
 static void begin_command(struct job *job, const char *name)
 {
     clear_command(job);
@@ -232,6 +239,8 @@ static bool read_key(const struct fc_home *home, const char *name, struct fc_key
     return found;
 }
 
+/* Lists the governor keys in the node's home for the page to choose from. Keys that sign by running
+ * an external command are left out, because the node never runs those. */
 static void put_keys(struct fc_json *json, const struct fc_home *home,
                      const struct fc_ledger *ledger)
 {
@@ -313,7 +322,7 @@ static void get_trial(struct fc_http_call *call)
     struct job *job = job_create(call, "rules");
     if (!job)
         return;
-    job->run.timeout_ms = TRIAL_TIMEOUT_MS;
+    job->run.timeout_ms = RULE_TRIAL_TIMEOUT_MS;
     add_argument(job, "try");
     add_argument(job, "--amend=%s", fc_hex_of(&hash));
     fc_http_work(call, try_rules, reply_with_trial);
@@ -325,7 +334,8 @@ static bool choose_key(struct fc_http_call *call, struct job *job)
 {
     struct fc_span key_name = fc_span_str("");
     struct fc_keyfile key;
-    char name[FC_HOME_NAME_BYTES_MAX + 2]; /* a name that is too long stays too long */
+    /* The extra byte keeps an overlong name from being truncated to a valid one. */
+    char name[FC_HOME_NAME_BYTES_MAX + 2];
     (void)fc_http_query(call, "key", &key_name);
     (void)snprintf(name, sizeof name, "%.*s", (int)key_name.len, (const char *)key_name.data);
     if (!read_key(fc_http_home(call), name, &key)) {
@@ -352,9 +362,12 @@ static bool choose_key(struct fc_http_call *call, struct job *job)
     return false;
 }
 
-/* The body is the passphrase and, if there is a `reason_option`, a second line with the reason. It
- * is not JSON, so that no parser leaves copies. Returns false if it has answered the call with an
- * error. */
+/* Passes the first line of the body, the passphrase, to the command's standard input. If the
+ * command needs a reason, `reason_option` names its option, such as "--reason", and the second line
+ * of the body is the value. Otherwise `reason_option` is NULL.
+ *
+ * The body is not JSON, so that no parser leaves copies of the passphrase in memory. Returns false
+ * if it has answered the call with an error. */
 static bool read_body(struct fc_http_call *call, const char *reason_option, struct job *job)
 {
     struct fc_span body = fc_http_body(call), reason = fc_span_str("");
@@ -406,6 +419,8 @@ static struct job *create_signing_job(struct fc_http_call *call, const char *com
     return job;
 }
 
+/* Runs `fedcat review` on the pending record that the path names. The command signs the record if
+ * `reason_option` is NULL, and declines it if that is "--decline". */
 static void sign_or_decline(struct fc_http_call *call, const char *reason_option)
 {
     struct fc_hash hash;
@@ -428,8 +443,12 @@ static void post_decline(struct fc_http_call *call)
     sign_or_decline(call, "--decline");
 }
 
-/* Drafts a decision on the path's participant. `option` and `entry_key` may be empty, and
- * `reason_option` is NULL for a record that has no reason. */
+/* Drafts and signs a decision on the participant that the path names, by running
+ *
+ * fedcat COMMAND [REASON_OPTION=REASON] [OPTION] -- PARTICIPANT [ENTRY_KEY]
+ *
+ * `option` and `entry_key` are left out if they are empty, and the reason if `reason_option` is
+ * NULL. */
 static void draft_decision(struct fc_http_call *call, const char *command, const char *option,
                            const char *reason_option, struct fc_span entry_key)
 {
@@ -455,6 +474,7 @@ static void draft_decision(struct fc_http_call *call, const char *command, const
     fc_http_work(call, run_job, reply_with_review);
 }
 
+/* Freezes a participant. --last-valid, which names the last version to trust, implies --freeze. */
 static void post_freeze(struct fc_http_call *call)
 {
     char option[96] = "--freeze";
@@ -475,7 +495,9 @@ static void post_unfreeze(struct fc_http_call *call)
     draft_decision(call, "revoke", "--lift", NULL, fc_span_str(""));
 }
 
-/* The key comes from the public replica, so a record never names a restricted offer's real key. */
+/* Drafts a takedown, or lifts one if `option` is "--lift". The path has only the hash of the
+ * entry's key, so the key is looked up. The lookup uses the public replica, so that the record,
+ * which everyone can read, never reveals the decrypted key of a restricted offer. */
 static void draft_takedown(struct fc_http_call *call, const char *option)
 {
     struct fc_hash participant, key_hash;

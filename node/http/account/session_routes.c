@@ -20,32 +20,33 @@ static void put_participant(struct fc_json *json, const struct fc_ledger *ledger
     fc_json_end(json);
 }
 
-/* The participants whose feed key is in the node's home. */
+/* Writes the participants whose feed key is in the node's home. It first collects the public keys
+ * of the key files, and then looks for each participant's feed key among them. */
 static enum fc_err put_hosted(struct fc_json *json, const struct fc_home *home,
                               const struct fc_ledger *ledger)
 {
     char **names = NULL;
-    size_t count = 0, found = 0;
-    enum fc_err err = fc_home_keys(home, "feed", &names, &count);
-    struct fc_key *keys = calloc(count + 1, sizeof *keys);
-    for (size_t i = 0; keys && i < count; i++) {
+    size_t name_count = 0, key_count = 0;
+    enum fc_err err = fc_home_keys(home, "feed", &names, &name_count);
+    struct fc_key *keys = calloc(name_count + 1, sizeof *keys);
+    for (size_t i = 0; keys && i < name_count; i++) {
         struct fc_keyfile file;
         char *path = NULL;
         if (fc_home_key_path(home, "feed", names[i], &path) == FC_OK &&
             fc_keyfile_read(path, &file) == FC_OK)
-            keys[found++] = file.public_key;
+            keys[key_count++] = file.public_key;
         fc_wipe(&file, sizeof file);
         free(path);
     }
-    fc_home_names_free(names, count);
+    fc_home_names_free(names, name_count);
     if (!keys)
         return FC_E_NOMEM;
 
-    qsort(keys, found, sizeof *keys, fc_compare_keys);
+    qsort(keys, key_count, sizeof *keys, fc_compare_keys);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant participant;
         fc_ledger_participant_at(ledger, i, &participant);
-        if (bsearch(&participant.certificate->certificate.feed_key, keys, found, sizeof *keys,
+        if (bsearch(&participant.certificate->certificate.feed_key, keys, key_count, sizeof *keys,
                     fc_compare_keys))
             put_participant(json, ledger, &participant.id);
     }
@@ -53,6 +54,7 @@ static enum fc_err put_hosted(struct fc_json *json, const struct fc_home *home,
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Writes the participants of which the caller is an administrator. */
 static enum fc_err put_administered(struct fc_json *json, const struct fc_home *home,
                                     const struct fc_ledger *ledger, const struct fc_caller *caller)
 {
@@ -101,6 +103,7 @@ static void get_session(struct fc_http_call *call)
     fc_json_text(json, "csrf", caller->session ? csrf : NULL);
     fc_json_bool(json, "private", fc_http_privacy(call) != FC_HTTP_PUBLIC);
     fc_json_bool(json, "may_read", fc_http_may_read(call));
+    /* A reader may read a private node, or the restricted offers of some participant. */
     fc_json_bool(json, "reader", caller->reader || caller->reads_for_count > 0);
     fc_json_bool(json, "governor", caller->governor);
     fc_json_bool(json, "may_apply", caller->may_apply);
@@ -109,6 +112,7 @@ static void get_session(struct fc_http_call *call)
     for (uint32_t i = 0; i < caller->participant_count; i++)
         put_participant(json, ledger, &caller->participants[i]);
     enum fc_err err = FC_OK;
+    /* Such a caller may publish for every participant whose key is on this node. */
     if (caller->any_participant)
         err = put_hosted(json, fc_http_home(call), ledger);
     fc_json_end(json);
@@ -166,7 +170,8 @@ static void delete_session(struct fc_http_call *call)
 
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/session", get_session, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
-    /* A sign-in is logged when it starts a session. */
+    /* FC_HTTP_NO_CHANGE keeps the request itself out of the audit log. A sign-in is logged only
+     * when it starts a session. */
     {FC_HTTP_POST, "/v1/session", post_session, 1024,
      FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN | FC_HTTP_NO_CHANGE},
     {FC_HTTP_DELETE, "/v1/session", delete_session, 0, FC_HTTP_SIGNED_IN | FC_HTTP_IF_SIGN_IN},

@@ -20,6 +20,7 @@ static const struct fc_json_view *next_value(const struct fc_json_view *claim,
     return value == claim ? NULL : value->next;
 }
 
+/* Whether the claim is or contains `wanted`. Integers and booleans are compared as text. */
 static bool has_value(const struct fc_json_view *claim, const char *wanted)
 {
     for (const struct fc_json_view *value = first_value(claim); value;
@@ -51,6 +52,8 @@ const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc
                             const char *nonce, uint64_t now_ms)
 {
     const struct fc_json_view *audience = fc_json_view_get(claims, "aud");
+    /* A `nonce` is given only for an ID token, which is addressed to the node's client id. A bearer
+     * token is addressed to the configured audience, if there is one. */
     const char *expected_audience =
         !nonce && config->audience ? config->audience : config->client_id;
     struct fc_span subject = fc_jws_text(claims, "sub");
@@ -60,6 +63,8 @@ const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc
         return "it is from another issuer (iss)";
     if (!has_value(audience, expected_audience))
         return "it is for another audience (aud)";
+    /* An ID token with several audiences must say in "azp" (authorized party) which client it was
+     * issued to. Whenever an ID token has that claim, it must name this node's client. */
     bool has_several_audiences = audience->kind == FC_JSON_ARRAY && audience->count > 1;
     if (nonce && (has_several_audiences || fc_json_view_get(claims, "azp")) &&
         !text_is(claims, "azp", expected_audience))
@@ -78,7 +83,8 @@ const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc
     return NULL;
 }
 
-/* Whether the node's own client is among a token's audiences, or asked for it. */
+/* Whether the node's own OIDC client is among a token's audiences, or requested the token.
+ * Providers name the requesting client in "azp", "client_id" or "cid". */
 static bool names_own_client(const struct fc_config_oidc *config, const struct fc_json_view *claims)
 {
     return has_value(fc_json_view_get(claims, "aud"), config->client_id) ||
@@ -90,8 +96,8 @@ static bool names_own_client(const struct fc_config_oidc *config, const struct f
 /* There is no standard way to tell, so the first of these rules that applies decides:
  * 1. A stated type is believed. Keycloak, Cognito and RFC 9068 tokens have one.
  * 2. A c_hash, the hash of an authorization code, marks an ID token.
- * 3. So does an at_hash, the hash of an access token. But Dex's access tokens have one too, so the
- * token counts as an access token if another client obtained it for a separate audience.
+ * 3. An at_hash, the hash of an access token, marks an ID token only if the token names the node's
+ * own client. The reason is that the provider Dex puts at_hash in its access tokens too.
  * 4. A nonce without a scope marks an ID token. */
 bool fc_claims_are_id_token(const struct fc_config_oidc *config, const struct fc_json_view *header,
                             const struct fc_json_view *claims)
@@ -121,6 +127,7 @@ void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_jso
                         struct fc_caller *caller)
 {
     struct fc_span subject = fc_jws_text(claims, "sub");
+    /* The issuer is hashed with its NUL, which separates it from the subject. */
     struct fc_span terminated_issuer = fc_span(config->issuer, strlen(config->issuer) + 1);
     *caller = (struct fc_caller){.method = FC_CALLER_OIDC, .may_apply = true};
     caller->id = fc_hash2("fedcat.user.1", terminated_issuer, subject);
@@ -172,6 +179,8 @@ static bool has_word(struct fc_span words, const char *wanted)
     return false;
 }
 
+/* Whether the claims satisfy a configured rule, "this claim has this value". An e-mail address must
+ * be verified, and may match by its domain. A scope may be a space-separated list. */
 static bool role_matches(const struct fc_config_role *role, const struct fc_json_view *claims)
 {
     if (strcmp(role->claim, "email") == 0)
@@ -181,6 +190,7 @@ static bool role_matches(const struct fc_config_role *role, const struct fc_json
            (is_scope && has_word(fc_jws_text(claims, role->claim), role->value));
 }
 
+/* Lets the caller publish for each participant whose id the claim lists in hexadecimal. */
 static enum fc_err add_listed_participants(const struct fc_json_view *claim,
                                            struct fc_caller *caller)
 {
@@ -221,6 +231,7 @@ enum fc_err fc_claims_apply(const struct fc_config_oidc *config, const struct fc
         const struct fc_config_role *role = &config->roles[i];
         if (!role_matches(role, claims))
             continue;
+        /* A rule that sets none of these flags gives the publisher role. */
         if (role->governor)
             caller->governor = true;
         else if (role->reads_restricted)
@@ -269,6 +280,7 @@ static void explain_claim(const struct fc_claim_sets *sets, const char *name, st
         fc_buf_format(out, "the claim \"%s\" has no value that gives one", name);
 }
 
+/* Whether no earlier role uses the same claim. This lets each claim be explained only once. */
 static bool is_first_with_its_claim(const struct fc_config_oidc *config, uint32_t role)
 {
     for (uint32_t i = 0; i < role; i++)

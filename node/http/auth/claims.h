@@ -17,7 +17,8 @@ const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc
 bool fc_claims_are_id_token(const struct fc_config_oidc *config, const struct fc_json_view *header,
                             const struct fc_json_view *claims);
 
-/* Whether an access token was issued to the node's client for the user who is signing in. */
+/* Whether `claims`, those of an access token, were issued to the node's own OIDC client for the
+ * user who is signing in. `subject` is the "sub" claim of that user's ID token. */
 bool fc_claims_match_sign_in(const struct fc_config_oidc *config, const struct fc_json_view *claims,
                              struct fc_span subject);
 
@@ -41,8 +42,8 @@ struct fc_claim_sets {
     size_t count;
 };
 
-/* Fills an empty buffer with the reasons why these claims give no role. The text quotes no claim's
- * value. */
+/* Explains for the operator's log why these claims give the user no role. `out` must be empty. The
+ * text quotes no claim's value. */
 void fc_claims_explain_no_role(const struct fc_config_oidc *config,
                                const struct fc_claim_sets *sets, struct fc_buf *out);
 
