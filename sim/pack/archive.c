@@ -16,13 +16,14 @@
 
 struct fc_archive {
     const char *path;
-    char folder[128]; /* the one folder in the archive, named after its file */
-    struct fc_file_draft draft;
+    char folder[128];           /* the one folder in the archive, named after its file */
+    struct fc_file_draft draft; /* a temporary file, which becomes `path` at the end */
     struct archive *tar;
     struct fc_buf sums; /* the text of SHA256SUMS so far */
     uint32_t files;
 };
 
+/* Prints libarchive's error, and returns false, as all the fc_fail functions do. */
 static bool fail_tar(struct archive *tar, const char *path)
 {
     const char *text = archive_error_string(tar);
@@ -95,6 +96,7 @@ bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span
     struct fc_checksum sum = fc_checksum_of(bytes);
     struct fc_buf *sums = &archive->sums;
     size_t start = sums->len, digits = strlen(sum.hex);
+    /* One file is reserved for SHA256SUMS. */
     if (bytes.len > FC_STUDY_FILE_BYTES_MAX || archive->files + 1 == FC_ARCHIVE_FILES_MAX)
         return fc_fail("%s: an archive holds at most %d files of up to 1 GiB each", name,
                        FC_ARCHIVE_FILES_MAX);
@@ -102,7 +104,8 @@ bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span
     if (sums->failed)
         return fc_fail_memory();
 
-    /* Search the earlier lines for the part of the new one that follows the checksum. */
+    /* Find out whether the name is in the archive already. Each line is a checksum and then the
+     * name, so search the earlier lines for the new line without its checksum. */
     const uint8_t *same_name =
         memmem(sums->data, start, sums->data + start + digits, sums->len - start - digits);
     if (!same_name) {
@@ -133,7 +136,7 @@ bool fc_archive_close(struct fc_archive *archive, bool complete)
 
 struct unpacker {
     struct archive *tar;
-    const char *path, *into;
+    const char *path, *into; /* the archive, and the folder to unpack it into */
     uint64_t bytes_left;
 };
 
@@ -194,6 +197,7 @@ static bool unpack_entry(struct unpacker *unpacker, struct archive_entry *entry)
                        unpacker->path, name);
     if (archive_entry_hardlink(entry) || (type != AE_IFREG && type != AE_IFDIR))
         return fc_fail("%s: refused: '%s' is a link or a special file", unpacker->path, name);
+    /* A folder's entry is only validated. Folders are created when a file needs them. */
     if (type == AE_IFDIR)
         return archive_entry_size(entry) == 0 || fail_tar(unpacker->tar, unpacker->path);
 

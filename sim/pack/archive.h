@@ -4,6 +4,8 @@
 
 #include "store/util/bytes.h"
 
+/* The version of the archive's layout, as its manifest states it, and the most files in one
+ * archive. */
 enum { FC_ARCHIVE_FORMAT = 1, FC_ARCHIVE_FILES_MAX = 200000 };
 
 /* An archive being written. The fc_archive_ functions print a message when they fail. */
@@ -12,11 +14,12 @@ struct fc_archive;
 /* Returns NULL on failure. `path` is borrowed until the archive is closed. */
 struct fc_archive *fc_archive_create(const char *path);
 
-/* Adds a file, unless there is one with this name and content. */
+/* Adds a file. Adding the same name again does nothing if the content is the same, and otherwise
+ * fails. */
 bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span bytes);
 
-/* Frees the writer, and puts the archive in place if it is `complete`. Returns whether that
- * succeeded. */
+/* Frees the writer. If `complete` is true, first writes SHA256SUMS and gives the file its final
+ * name. Otherwise the file is discarded. Returns true only if the archive was written. */
 bool fc_archive_close(struct fc_archive *archive, bool complete);
 
 /* Unpacks the archive's folder into the empty folder `into`. Refuses anything but regular files and

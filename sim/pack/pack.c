@@ -1,8 +1,14 @@
-/* Packing first reads all run summaries ("rows"). A sweep stores its base scenario in only one of
- * them; each row's member `sweep` has the values that were varied (`vary`) and the files that the
- * run read (`inputs`). From these, the scenario of each setting (a combination of varied values) is
- * rebuilt. Its input files are copied into the archive, and it is written there with paths that
- * point to the copies. The manifest names the scenario file of each row. */
+/* A "row" is the JSON summary of one run. A "setting" is one combination of the values that a sweep
+ * varies.
+ *
+ * A sweep stores its base scenario in only one of its rows. Every row has a member `sweep`, with
+ * the values that were varied (`vary`) and the files that the run read (`inputs`).
+ *
+ * Packing first reads all rows. It then rebuilds the scenario of each setting from the base
+ * scenario, and copies that scenario's input files into the archive. The scenario is archived with
+ * paths that point to the copies. The manifest names the scenario file of each row.
+ *
+ * The fc_fail functions print a message and return false. They also serve for warnings. */
 #include "sim/pack/pack.h"
 
 #include <limits.h>
@@ -25,8 +31,8 @@
 #include "store/util/os/path.h"
 
 struct stored_row {
-    uint32_t sweep, run;
-    char *path, *text;
+    uint32_t sweep, run; /* an index into `bases`, and the run's number in that sweep */
+    char *path, *text;   /* the file that the row came from, and its JSON */
 };
 
 struct pack {
@@ -34,14 +40,16 @@ struct pack {
     bool is_folder; /* the results are one run's folder, not files of sweeps */
     struct stored_row *rows;
     uint32_t row_count, scenario_count;
-    struct fc_sweep_coverage coverage;
-    char **bases; /* the base scenario of each sweep; NULL until it is found */
+    struct fc_sweep_coverage coverage; /* numbers the sweeps, and tracks their missing runs */
+    char **bases;                      /* the base scenario of each sweep; NULL until it is found */
     uint32_t base_count;
     struct fc_archive *archive;
     struct fc_json *manifest;
-    struct fc_strings builds;
-    struct fc_strings files, modules, sources, results, extras; /* their names in the archive */
-    const struct fc_run_row *row;                               /* whose scenario is being packed */
+    struct fc_strings builds; /* the distinct versions of the program that made the rows */
+    /* The names in the archive of the input files, the protocol modules, the modules' source files,
+     * the result files, and the user's extra files. */
+    struct fc_strings files, modules, sources, results, extras;
+    const struct fc_run_row *row; /* whose scenario is being packed */
 };
 
 /* -- a run's scenario, with copies of the files that it reads --------------------------------- */
@@ -64,7 +72,8 @@ static bool add_buffer(struct pack *pack, const char *name, struct fc_buf *bytes
     return ok;
 }
 
-/* Copies a file into a folder of the archive. Adds its name there to `names`, at `*index`. */
+/* Copies a file into a folder of the archive. Adds the copy's name to the set `names`, and sets
+ * `*index` to its position there. */
 static bool pack_file(struct fc_archive *archive, const char *folder, const char *path,
                       struct fc_strings *names, uint32_t *index)
 {
@@ -100,8 +109,9 @@ static const char *recorded_checksum(const struct fc_run_row *row, const char *p
     return NULL;
 }
 
-/* Finds the file that the run read, which may have moved together with the results. Tries its path
- * relative to the results, then its path as given, then its base name beside the results. */
+/* Finds the file that the run read, and sets `input->new_path` to it. The file may have moved
+ * together with the results. This tries its path relative to the results, then its path as given,
+ * then its base name beside the results. A file with the wrong checksum is passed over. */
 static bool locate_input(void *ctx, struct fc_input *input)
 {
     const struct fc_run_row *row = ((const struct pack *)ctx)->row;
@@ -220,6 +230,7 @@ static bool pack_scenario(struct pack *pack, const char *name, struct fc_span ya
  * when out of memory. */
 static bool store_base_scenario(struct pack *pack, uint32_t sweep, const char *yaml)
 {
+    /* Sweeps are numbered as they appear, so this is the first row of a new one. */
     if (sweep == pack->base_count) {
         if (!fc_list_room_of(pack->bases, pack->base_count))
             return false;
@@ -370,7 +381,7 @@ static bool add_runs(struct pack *pack)
     return ok;
 }
 
-static bool is_table(const char *name)
+static bool is_result_file(const char *name)
 {
     return fc_span_ends(fc_span_str(name), ".csv") || strcmp(name, "summary.json") == 0 ||
            strcmp(name, "scenario.yaml") == 0;
@@ -385,7 +396,7 @@ static bool add_folder(struct pack *pack)
     bool ok = true;
     uint32_t index;
     for (size_t i = 0; i < files.count && ok; i++)
-        if (is_table(files.entries[i].name))
+        if (is_result_file(files.entries[i].name))
             ok = pack_file(pack->archive, "results", files.entries[i].path, &pack->results, &index);
     fc_directory_finish(&files);
     return ok;

@@ -1,5 +1,6 @@
-/* Packs results with all that is needed to reproduce them. docs/simulate/results.md describes the
- * archive. */
+/* Packs simulation results into an archive, with all that is needed to reproduce them. The results
+ * are those of one run, or of sweeps. A sweep is a series of runs that varies the values and the
+ * seed of one scenario. docs/simulate/results.md describes the archive. */
 #ifndef FC_SIM_STUDY_PACK_H
 #define FC_SIM_STUDY_PACK_H
 
@@ -7,7 +8,7 @@
 #include <stdint.h>
 
 struct fc_pack_spec {
-    const char *output;
+    const char *output;         /* the path of the archive */
     const char *const *results; /* one results folder, or files of sweeps */
     const char *const *extras;  /* other files to include */
     uint32_t result_count, extra_count;

@@ -22,7 +22,7 @@ static char *name_inside(const struct fc_unpacked_results *unpacked, const char 
     char *real = path ? realpath(path, NULL) : NULL;
     if (real && strncmp(real, unpacked->real_folder, len) == 0 && real[len] == '/' &&
         stat(real, &info) == 0 && S_ISREG(info.st_mode))
-        return memmove(real, real + len + 1, strlen(real + len + 1) + 1);
+        return memmove(real, real + len + 1, strlen(real + len + 1) + 1); /* strips the folder */
     free(real);
     return NULL;
 }

@@ -11,7 +11,7 @@ struct fc_unpacked_results {
     char *real_folder;  /* with symbolic links resolved */
     struct fc_buf sums; /* the text of SHA256SUMS, with a NUL */
     struct fc_json_value *manifest;
-    char **rows; /* the archived summaries */
+    char **rows; /* the JSON summary of each archived run */
     uint32_t row_count;
 };
 
@@ -19,7 +19,7 @@ struct fc_unpacked_results {
  * failure. */
 bool fc_unpacked_open(const char *folder, struct fc_unpacked_results *out);
 
-/* Reads a file that the checksums cover. */
+/* Reads a file of the archive, by its name within the folder. Fails unless SHA256SUMS lists it. */
 bool fc_unpacked_read(const struct fc_unpacked_results *unpacked, const char *name,
                       struct fc_buf *out);
 

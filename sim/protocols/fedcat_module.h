@@ -66,8 +66,11 @@ struct fedcat_packet {
 struct fedcat_node {
     void *state;           /* `state_size` bytes, zero at each start or restart; NULL for 0 bytes */
     const uint64_t *param; /* the values of `params`, in the same order */
-    uint32_t id, nodes;    /* its number, and how many there are; on full nodes FEDCAT_NONE and 0 */
-    uint32_t fanout;       /* the scenario's federation.fanout */
+    /* The node's number, and how many nodes there are. They are FEDCAT_NONE and 0 if the scenario
+     * runs full nodes, with a real replica, instead of light nodes, which only model the
+     * broadcast. */
+    uint32_t id, nodes;
+    uint32_t fanout; /* the scenario's federation.fanout */
     const struct fedcat_calls *calls;
 };
 
@@ -147,13 +150,15 @@ static inline uint32_t fedcat_size(struct fedcat_node *node, uint32_t message)
     return node->calls->size(node, message);
 }
 
-/* Without queues and jitter; 0: the peer is not connected. */
+/* Returns the round-trip time to a peer, without queueing and jitter, or 0 if it is not
+ * connected. */
 static inline uint64_t fedcat_round_trip_us(struct fedcat_node *node, uint32_t peer)
 {
     return node->calls->round_trip_us(node, peer);
 }
 
-/* Adds to `counters[counter]`. The sum over all nodes, from measure.from on, becomes a measure. */
+/* Adds to the counter with this index in the protocol's `counters`. The results report its sum over
+ * all nodes, counted from the time that the scenario gives as measure.from. */
 static inline void fedcat_count(struct fedcat_node *node, uint32_t counter, uint64_t amount)
 {
     node->calls->count(node, counter, amount);
@@ -179,7 +184,8 @@ struct fedcat_protocol {
     size_t state_size;
     const struct fedcat_param *params; /* ends with a NULL name */
     const char *const *counters;       /* names; ends with NULL */
-    /* Before the run: NULL if the parameters fit together, else what is wrong. */
+    /* Called before the run. Returns NULL if the parameters fit together, or else an error
+     * message. */
     const char *(*check)(const uint64_t *param);
 
     void (*on_start)(struct fedcat_node *node);

@@ -1,6 +1,11 @@
 /* GossipSub 1.2 for one topic to which every node subscribes, after the specifications
  * gossipsub-v1.0, v1.1 and v1.2 in github.com/libp2p/specs.
  *
+ * A node forwards messages to a few of its peers, its "mesh". GRAFT adds a peer to the mesh, and
+ * PRUNE removes it. At each heartbeat, the node also announces its recent messages to some other
+ * peers with IHAVE, and they request those that they lack with IWANT. IDONTWANT tells the mesh not
+ * to send a message that has already arrived.
+ *
  * Left out: peer scoring and what depends on it (opportunistic grafting, the outbound quota D_out,
  * peer exchange, spam limits), and piggybacking of control messages. */
 #include <stdlib.h>
@@ -56,16 +61,20 @@ static const char *const counters[] = {"graft",     "prune",   "ihave",     "iwa
 struct peer {
     uint32_t id;
     bool connected, in_mesh;
-    uint64_t backoff_us; /* no GRAFT before this time; outlives the connection */
+    uint64_t backoff_until_us; /* no GRAFT before this time; outlives the connection */
 };
+
+/* A message, and the peer that sent it or that does not want it. */
 struct entry {
     uint32_t message, peer;
     uint64_t beat; /* the heartbeat in which it was added */
 };
+
 struct entries { /* oldest first */
     struct entry *items;
     uint32_t count, capacity;
 };
+
 struct router {
     struct peer *peers; /* ascending by id */
     uint32_t peer_count, peer_capacity, mesh_count;
@@ -138,7 +147,7 @@ static void set_mesh(struct router *router, struct peer *peer, bool in_mesh)
 enum selection { ALL, MESH, NOT_MESH, GRAFTABLE };
 
 /* Fills `chosen` with the connected peers of a selection in random order; returns how many. */
-static uint32_t choose(struct fedcat_node *node, enum selection selection)
+static uint32_t choose_peers(struct fedcat_node *node, enum selection selection)
 {
     struct router *router = node->state;
     uint64_t now_us = fedcat_now_us(node);
@@ -148,7 +157,7 @@ static uint32_t choose(struct fedcat_node *node, enum selection selection)
         /* MESH selects the peers in the mesh. NOT_MESH selects the others, and GRAFTABLE those of
          * them whose backoff is over. */
         if (!peer->connected || (selection != ALL && peer->in_mesh != (selection == MESH)) ||
-            (selection == GRAFTABLE && peer->backoff_us > now_us))
+            (selection == GRAFTABLE && peer->backoff_until_us > now_us))
             continue;
         uint64_t at = fedcat_random(node, count + 1); /* an inside-out Fisher-Yates shuffle */
         router->chosen[count] = i;
@@ -159,7 +168,7 @@ static uint32_t choose(struct fedcat_node *node, enum selection selection)
 }
 
 /* The encoded size of `size` bytes after a varint length prefix. */
-static uint64_t prefixed(uint64_t size)
+static uint64_t prefixed_size(uint64_t size)
 {
     uint64_t total = size + 1;
     for (; size >= 128; size >>= 7)
@@ -168,22 +177,23 @@ static uint64_t prefixed(uint64_t size)
 }
 
 /* The encoded size of a length-delimited protobuf field: a tag, the length and the bytes. */
-static uint64_t field(uint64_t size)
+static uint64_t field_size(uint64_t size)
 {
-    return 1 + prefixed(size);
+    return 1 + prefixed_size(size);
 }
 
 /* The size of an RPC with one control message, as protobuf encodes it. */
 static uint32_t rpc_size(const struct fedcat_node *node, uint32_t type, uint32_t id_count)
 {
     enum { SMALL_NUMBER = 2 }; /* the subscribe flag, or the backoff in seconds */
-    uint64_t topic = field(node->param[TOPIC_SIZE]);
-    uint64_t body = id_count * field(node->param[ID_SIZE]);
+    uint64_t topic = field_size(node->param[TOPIC_SIZE]);
+    uint64_t body = id_count * field_size(node->param[ID_SIZE]);
     if (type == SUBSCRIBE)
-        return (uint32_t)prefixed(field(SMALL_NUMBER + topic));
+        return (uint32_t)prefixed_size(field_size(SMALL_NUMBER + topic));
     if (type == GRAFT || type == PRUNE || type == IHAVE)
         body += topic + (type == PRUNE ? SMALL_NUMBER : 0);
-    return (uint32_t)prefixed(field(field(body)));
+    /* From the inside out: the control message, the RPC's `control` field, and the frame. */
+    return (uint32_t)prefixed_size(field_size(field_size(body)));
 }
 
 /* Control messages overtake queued payloads. */
@@ -208,7 +218,7 @@ static void send_message(struct fedcat_node *node, uint32_t peer, uint32_t messa
 static void back_off(struct fedcat_node *node, struct peer *peer)
 {
     set_mesh(node->state, peer, false);
-    peer->backoff_us = fedcat_now_us(node) + node->param[BACKOFF];
+    peer->backoff_until_us = fedcat_now_us(node) + node->param[BACKOFF];
 }
 
 static void prune(struct fedcat_node *node, struct peer *peer)
@@ -221,14 +231,14 @@ static void maintain_mesh(struct fedcat_node *node)
 {
     struct router *router = node->state;
     if (router->mesh_count < node->param[D_LO]) {
-        uint32_t count = choose(node, GRAFTABLE);
+        uint32_t count = choose_peers(node, GRAFTABLE);
         for (uint32_t i = 0; i < count && router->mesh_count < node->param[D]; i++) {
             struct peer *peer = &router->peers[router->chosen[i]];
             set_mesh(router, peer, true);
             send_control(node, peer->id, GRAFT, NULL, 0);
         }
     } else if (router->mesh_count > node->param[D_HI]) {
-        uint32_t count = choose(node, MESH);
+        uint32_t count = choose_peers(node, MESH);
         for (uint32_t i = 0; i < count && router->mesh_count > node->param[D]; i++)
             prune(node, &router->peers[router->chosen[i]]);
     }
@@ -240,6 +250,7 @@ static void emit_gossip(struct fedcat_node *node)
 {
     const struct router *router = node->state;
     const struct entries *cache = &router->cache;
+    /* Count the recent messages, from the newest backwards. */
     uint32_t id_count = 0;
     while (id_count < cache->count &&
            router->beat - cache->items[cache->count - 1 - id_count].beat <
@@ -251,6 +262,7 @@ static void emit_gossip(struct fedcat_node *node)
     }
     if (id_count == 0)
         return;
+
     uint32_t *ids = malloc(id_count * sizeof *ids);
     if (!ids) {
         fedcat_fail(node, "out of memory");
@@ -258,7 +270,10 @@ static void emit_gossip(struct fedcat_node *node)
     }
     for (uint32_t i = 0; i < id_count; i++)
         ids[i] = cache->items[cache->count - id_count + i].message;
-    uint32_t count = choose(node, NOT_MESH);
+
+    /* The gossip goes to a share of the peers, given in millionths, but to at least d_lazy of
+     * them. */
+    uint32_t count = choose_peers(node, NOT_MESH);
     uint64_t share = count * node->param[GOSSIP_FACTOR] / 1000000;
     for (uint32_t i = 0; i < count && (i < share || i < node->param[D_LAZY]); i++)
         send_control(node, router->peers[router->chosen[i]].id, IHAVE, ids, id_count);
@@ -270,7 +285,7 @@ static void forget_peers(struct router *router, uint64_t now_us)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < router->peer_count; i++)
-        if (router->peers[i].connected || router->peers[i].backoff_us > now_us)
+        if (router->peers[i].connected || router->peers[i].backoff_until_us > now_us)
             router->peers[kept++] = router->peers[i];
     router->peer_count = kept;
 }
@@ -304,14 +319,16 @@ static bool take_unwanted(struct entries *list, uint32_t message, uint32_t peer)
 static void on_message(struct fedcat_node *node, uint32_t message, uint32_t from)
 {
     struct router *router = node->state;
-    bool own = from == FEDCAT_NONE;
-    bool notify =
-        !own && node->param[USE_IDONTWANT] && fedcat_size(node, message) >= node->param[THRESHOLD];
-    uint32_t count = choose(node, own && node->param[FLOOD_PUBLISH] ? ALL : MESH);
+    bool is_publisher = from == FEDCAT_NONE;
+    bool send_idontwant = !is_publisher && node->param[USE_IDONTWANT] &&
+                          fedcat_size(node, message) >= node->param[THRESHOLD];
+    uint32_t count = choose_peers(node, is_publisher && node->param[FLOOD_PUBLISH] ? ALL : MESH);
     append(node, &router->cache, message, from);
-    for (uint32_t i = 0; notify && i < count; i++)
+
+    for (uint32_t i = 0; send_idontwant && i < count; i++)
         if (router->peers[router->chosen[i]].id != from)
             send_control(node, router->peers[router->chosen[i]].id, IDONTWANT, &message, 1);
+
     for (uint32_t i = 0; i < count; i++) {
         uint32_t peer = router->peers[router->chosen[i]].id;
         if (peer == from)
@@ -328,7 +345,7 @@ static void on_graft(struct fedcat_node *node, struct peer *peer)
     struct router *router = node->state;
     if (peer->in_mesh)
         return;
-    if (peer->backoff_us > fedcat_now_us(node))
+    if (peer->backoff_until_us > fedcat_now_us(node))
         prune(node, peer);
     else
         set_mesh(router, peer, true); /* the next heartbeat prunes any excess */
