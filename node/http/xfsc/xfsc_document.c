@@ -1,4 +1,6 @@
-/* Reads the document in the body of an XFSC request, and checks whether it may be uploaded. */
+/* Reads the document in the body of a request to the XFSC Federated Catalogue API, and checks
+ * whether it may be uploaded. The media types application/vc and application/vp are those of
+ * verifiable credentials and presentations. */
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -9,7 +11,7 @@
 #include "store/util/ascii.h"
 #include "store/util/date.h"
 
-/* tolerated for a credential that was just issued by a clock that is ahead */
+/* A credential may start this far in the future, because its issuer's clock may be ahead. */
 enum { CLOCK_SKEW_MS = 60 * 1000 };
 
 /* Returns the media type in a Content-Type header, without its parameters. `header` may be NULL. */
@@ -39,9 +41,10 @@ static bool check_content_type(struct fc_http_call *call, const char *header,
     return false;
 }
 
-/* Reads a document again after it failed with `err`, this time without requiring an id that can be
- * a key. That overcomes FC_E_SUBJECT (no usable id), and FC_E_BOUND if it is the id that is too
- * long. Returns `err` if the id was not the problem. */
+/* Parses a document again after fc_document_read failed with `err`, this time without requiring an
+ * id that can be an entry's key. FC_E_SUBJECT meant that there is no usable id, so the second
+ * result counts. FC_E_BOUND can mean any exceeded limit, so it is forgiven only if the id is too
+ * long. */
 static enum fc_err read_keyless(struct fc_span content, struct fc_document *document,
                                 enum fc_err err)
 {
@@ -67,8 +70,8 @@ static bool is_of_other_type(const char *header, struct fc_span body)
 }
 
 /* Parses the body, or the file in a multipart form. `content` gets the document's bytes, which may
- * be stored in `hold`. If it `is_entry`, it is to be published and needs an id that can be its key.
- * Returns false after sending an error response. */
+ * be stored in the caller's buffer `hold`. Set `is_entry` if the document is to be published: it
+ * then needs an id that can be its key. Returns false after sending an error response. */
 bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
                       struct fc_span *content, struct fc_document *document)
 {
@@ -78,6 +81,8 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
     char position[48] = "";
     static const char for_field[] = "; name=\"for\"\r\n";
 
+    /* "for=GROUP" restricts an offer to a group. As a form field it would be ignored, and the offer
+     * would become public. */
     if (fc_is_form(type) && body.len > 0 &&
         memmem(body.data, body.len, for_field, sizeof for_field - 1)) {
         fc_xfsc_refuse(call, 400, "client_error", "\"for\" belongs in the URL, not in the form.");

@@ -15,10 +15,10 @@
 /* The state of a walk through a feed's heads, from newest to oldest. */
 struct walk {
     struct fc_xfsc_history *out;
-    struct fc_hash key_hash; /* the asset's key at the current head */
+    struct fc_hash key_hash; /* the key that the asset had at the head being visited */
     /* The newest change of status that applies to the next PUT found; 0 if there is none. */
     enum fc_status later_status;
-    bool renewed;              /* the key is that of a replaced credential */
+    bool renewed;              /* the walk has passed a renewal, and follows the older key */
     bool has_gap;              /* a head's operations are not stored */
     fc_version oldest_version; /* of the heads visited so far */
 };
@@ -63,6 +63,7 @@ static bool read_ops(struct walk *walk, const struct fc_record *record, const st
             add_version(walk, record, head, &op);
             put_credential = is_credential(op.media_type);
         } else if (!walk->later_status) {
+            /* A change of status. The first one met is the newest, so it counts. */
             walk->later_status = op.status;
         }
     }
@@ -100,7 +101,7 @@ enum fc_err fc_xfsc_history_read(struct fc_replica *replica, const struct fc_has
                                  const struct fc_entry *entry, struct fc_xfsc_history *out)
 {
     struct walk walk = {.out = out, .key_hash = entry->key_hash};
-    struct fc_news news = {.time_ms = 0};
+    struct fc_news arrival = {.time_ms = 0};
     *out = (struct fc_xfsc_history){.count = 0};
     enum fc_err err = fc_replica_history(replica, participant, 0, read_head, &walk);
     if (err != FC_OK && err != FC_E_CLOSED)
@@ -109,11 +110,11 @@ enum fc_err fc_xfsc_history_read(struct fc_replica *replica, const struct fc_has
     /* The history is also complete if the walk reached the feed's very first head, version 1.1. */
     if (err == FC_OK && !walk.has_gap && walk.oldest_version == fc_version_make(1, 1))
         out->complete = true;
-    /* The entry is older than all stored heads. The record of its arrival may still have its
-     * time. */
+    /* If no PUT was found, the entry is older than all stored heads. The node's record of its
+     * arrival may still tell when it was signed. */
     if (out->count == 0) {
-        (void)!fc_replica_news_arrival(replica, participant, entry->version, &news);
-        out->versions[out->count++] = (struct fc_xfsc_version){.time_ms = news.time_ms};
+        (void)!fc_replica_news_arrival(replica, participant, entry->version, &arrival);
+        out->versions[out->count++] = (struct fc_xfsc_version){.time_ms = arrival.time_ms};
     }
     out->versions[0].status = entry->status;
     return FC_OK;

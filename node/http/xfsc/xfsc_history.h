@@ -1,6 +1,9 @@
-/* The version history of an asset, reconstructed from the stored heads of its feed. If a change
- * only replaces one credential with another, the new one is the next version: this is how renewed
- * credentials, which often have new ids, are published. */
+/* The version history of an asset, which is XFSC's term for an entry. It is reconstructed from
+ * those heads of the feed that the node still stores. Each upload under the asset's key is one
+ * version.
+ *
+ * A renewed credential often has a new id, and so a new key. Therefore a delta that only adds one
+ * credential and deletes another counts as a new version of the deleted one. */
 #ifndef FC_NODE_HTTP_XFSC_XFSC_HISTORY_H
 #define FC_NODE_HTTP_XFSC_XFSC_HISTORY_H
 

@@ -1,6 +1,9 @@
-/* XFSC participant routes. A participant's identity comes from its certificate, and its
- * self-description from a credential that it publishes. Governors admit and revoke participants; a
- * participant can only change that credential. */
+/* The participant routes of the XFSC Federated Catalogue API.
+ *
+ * A participant's "XFSC id" is the DID or URL in its certificate or, without either, a URN. Its
+ * "self-description" is a credential of the kind "participant" that it publishes about itself in
+ * its own feed. Only governors can admit and revoke participants, so PUT and DELETE here change
+ * just the self-description. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +15,7 @@
 enum {
     PAGE_DEFAULT = 100,
     PAGE_MAX = 1000,
-    FOUND_MAX = 100, /* newest participant credentials examined */
+    CANDIDATES_MAX = 100, /* newest participant credentials examined */
 };
 
 /* -- self-descriptions ------------------------------------------------------------------------- */
@@ -21,8 +24,8 @@ enum {
 struct self_description {
     struct fc_replica *replica;
     struct fc_buf credential, key; /* both are empty if there is none */
-    fc_version version;
-    struct fc_span subject; /* the subject that a candidate must have; empty accepts any */
+    fc_version version;            /* the feed version at which `credential` was published */
+    struct fc_span subject;        /* the subject that a candidate must have; empty accepts any */
 };
 
 static void description_finish(struct self_description *description)
@@ -80,7 +83,8 @@ static enum fc_err search_credentials(struct self_description *description,
     fc_query_init(query);
     query->snippets = false;
     query->sort = FC_QUERY_NEWEST;
-    query->limit = FOUND_MAX;
+    query->limit = CANDIDATES_MAX;
+    /* Search for entries of the kind "participant" in this participant's feed. */
     enum fc_err err = fc_query_clause(query, false);
     if (err == FC_OK)
         err = fc_query_term(query, FC_QUERY_KIND, FC_QUERY_EQUAL, fc_span_str("participant"));
@@ -116,6 +120,7 @@ static void load_description(const struct fc_participant *participant,
     struct fc_hash key_hash = fc_key_hash(id);
     struct fc_buf entry_buf = {0}, credential = {0};
     struct fc_entry entry;
+    /* fc_xfsc_is_identity tests for a DID document. */
     bool has_entry = fc_replica_entry(description->replica, &participant->id, &key_hash, &entry_buf,
                                       &entry) == FC_OK &&
                      !fc_xfsc_is_identity(entry.media_type) &&
@@ -132,7 +137,7 @@ static void load_description(const struct fc_participant *participant,
         err = set_description(description, &entry, &credential);
     }
 
-    (void)err; /* the participant is shown without it */
+    (void)err; /* after an error, the participant is shown without a self-description */
     fc_buf_finish(&entry_buf);
     fc_buf_finish(&credential);
 }
@@ -154,7 +159,7 @@ static bool is_member(const struct fc_participant *participant)
     return !participant->revocation || participant->revocation->revocation.mode != FC_REVOKE_REMOVE;
 }
 
-static bool read_page(struct fc_http_call *call, uint64_t *offset, uint64_t *limit)
+static bool read_pagination(struct fc_http_call *call, uint64_t *offset, uint64_t *limit)
 {
     *offset = 0;
     *limit = PAGE_DEFAULT;
@@ -175,7 +180,7 @@ void fc_xfsc_members(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     struct fc_participant participant;
     uint64_t offset, limit, total = 0;
-    if (!replica || !read_page(call, &offset, &limit) ||
+    if (!replica || !read_pagination(call, &offset, &limit) ||
         !fc_xfsc_ready(call, replica, fc_xfsc_members)) {
         return;
     }
@@ -212,16 +217,17 @@ static bool has_id(const struct fc_participant *participant, struct fc_span id)
            fc_span_eq(id, fc_span_str(urn)) || fc_span_eq(id, fc_span_str(urn + prefix_len));
 }
 
-struct describer_search {
+/* The search for the participant whose self-description has a given key. */
+struct participant_search {
     struct fc_replica *replica;
     struct fc_participant *out;
 };
 
 /* Stops the search with FC_E_CLOSED if the entry is the self-description of participant `id`. */
-static enum fc_err check_describer(void *ctx, const struct fc_hash *id,
-                                   const struct fc_entry *entry)
+static enum fc_err stop_at_self_description(void *ctx, const struct fc_hash *id,
+                                            const struct fc_entry *entry)
 {
-    const struct describer_search *search = ctx;
+    const struct participant_search *search = ctx;
     struct self_description description = {.replica = search->replica};
     if (fc_ledger_participant(fc_replica_ledger(search->replica), id, search->out) != FC_OK ||
         !is_member(search->out)) {
@@ -239,7 +245,7 @@ static bool find_member(struct fc_http_call *call, struct fc_replica *replica,
                         struct fc_participant *out)
 {
     struct fc_span id = fc_http_param(call, "id");
-    struct describer_search search = {replica, out};
+    struct participant_search search = {replica, out};
     struct fc_hash key_hash = fc_key_hash(id);
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
@@ -247,7 +253,7 @@ static bool find_member(struct fc_http_call *call, struct fc_replica *replica,
         if (is_member(out) && has_id(out, id))
             return true;
     }
-    if (fc_precedence_holders(replica, &key_hash, check_describer, &search) == FC_E_CLOSED)
+    if (fc_precedence_holders(replica, &key_hash, stop_at_self_description, &search) == FC_E_CLOSED)
         return true;
     fc_xfsc_refuse(call, 404, "not_found_error", "No participant has this id.");
     return false;
@@ -353,7 +359,8 @@ static bool has_did_document(struct fc_replica *replica, const struct fc_hash *p
     return found;
 }
 
-/* The new credential replaces the old one, whatever its own id is. */
+/* Publishes the document as the new self-description. If the old one has a different key, it is
+ * deleted in the same change. */
 static void replace_description(struct fc_http_call *call, struct fc_replica *replica,
                                 const struct fc_participant *participant,
                                 const struct fc_document *document, struct fc_span content)

@@ -6,9 +6,11 @@
 #include "node/http/interop/interop_publish.h"
 #include "node/http/xfsc/xfsc.h"
 
+/* Answers with an error in XFSC's format, {"code": ..., "message": ...}. */
 void fc_xfsc_refuse(struct fc_http_call *call, unsigned status, const char *code,
                     const char *format, ...)
 {
+    /* The size allows for the text that explains why content is withheld. */
     char message[FC_WITHHELD_BYTES + 64];
     va_list args;
     va_start(args, format);

@@ -9,7 +9,8 @@
 #include "store/rdf/write/write.h"
 #include "store/util/ascii.h"
 
-/* XFSC calls a SKOS code list a vocabulary, and other statements an ontology. */
+/* XFSC calls a SKOS code list a vocabulary, and other statements an ontology. The rule set gives
+ * both the role FC_RULESET_VOCABULARY. TYPES is the number of types, and also means "none". */
 enum schema_type { ONTOLOGY, SHAPE, VOCABULARY, JSON_SCHEMA, XML_SCHEMA, TYPES };
 
 static const struct {
@@ -166,6 +167,7 @@ void fc_xfsc_schema_latest(struct fc_http_call *call)
         reply_composite(call); /* without rules, the document is empty */
 }
 
+/* Refuses all requests to add, change or delete a schema. */
 void fc_xfsc_schema_change(struct fc_http_call *call)
 {
     fc_xfsc_refuse(call, 403, "forbidden_error",

@@ -1,4 +1,6 @@
-/* POST /assets/validate, and the verifySchema parameter. */
+/* Validation against the federation's rule set in the XFSC Federated Catalogue API: the route POST
+ * /assets/validate for published assets, and the verifySchema parameter for uploads. An asset is an
+ * entry, and a schema is one of the rule set's files. */
 #include <stdlib.h>
 
 #include "node/http/server/rules.h"
@@ -6,9 +8,11 @@
 
 enum { ASSETS_PER_REQUEST = 20 }; /* at most, as in XFSC */
 
-/* If the query sets verifySchema or strict, validates the document against the federation's rules,
- * and sets `*judged` (may be NULL) to whether it conforms to shapes that apply to it. Returns false
- * after sending an error response. */
+/* If the query sets verifySchema or strict, validates the document against the federation's rules.
+ * Returns false after sending an error response, as it does if the document violates them.
+ *
+ * After a validation, `*judged` is true only if some shapes applied and the document conforms to
+ * them. `judged` may be NULL. */
 bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, bool *judged)
 {
     struct fc_http_validation result = {0};
@@ -39,10 +43,10 @@ struct request {
     const struct fc_json_value *assets, *schemas; /* the lists of ids in `body` */
     struct fc_ruleset *rules;
     struct fc_http_validation validation;
-    struct fc_json *violations; /* an open array */
+    struct fc_json *violations; /* a JSON array to which each asset's violations are appended */
     size_t next;                /* index into `assets` */
     unsigned kinds; /* the kinds of the assets so far: a mask of 1 << fc_ruleset_kind_index */
-    bool violated;
+    bool violated;  /* at least one asset violates the rules */
 
     /* The asset being validated. */
     struct fc_replica *replica;
@@ -71,6 +75,7 @@ static enum fc_err read_content(void *ctx, struct fc_span key, struct fc_buf *co
     return fc_replica_content(request->replica, &request->participant, &key_hash, content);
 }
 
+/* Remembers the first matching entry whose content this node has. */
 static enum fc_err select_first_present(void *ctx, const struct fc_hash *participant,
                                         const struct fc_entry *entry)
 {
@@ -105,18 +110,19 @@ static bool load_asset(struct fc_http_call *call, struct request *request, const
     return err == FC_OK && request->found;
 }
 
-static void add_violations(struct fc_json *json, const struct fc_conformance *judgement)
+static void add_violations(struct fc_json *json, const struct fc_conformance *verdict)
 {
     static const char *const severities[] = {"VIOLATION", "WARNING", "INFO"};
     char text[2048];
-    for (uint32_t i = 0; i < judgement->result_count; i++) {
-        const struct fc_violation *violation = &judgement->results[i];
+    for (uint32_t i = 0; i < verdict->result_count; i++) {
+        const struct fc_violation *violation = &verdict->results[i];
         (void)snprintf(text, sizeof text, "%s. %s", violation->problem, violation->fix);
         fc_json_object(json, NULL);
         if (violation->focus)
             fc_json_text(json, "focusNode", violation->focus);
         if (violation->path)
             fc_json_text(json, "resultPath", violation->path);
+        /* If the text was truncated, give only the problem, without the suggested fix. */
         bool fits = strlen(text) + 1 < sizeof text;
         fc_json_text(json, "message", fits ? text : violation->problem);
         fc_json_text(json, "severity", severities[violation->severity]);
@@ -138,8 +144,9 @@ static const char *text_at(const struct fc_json_value *list, size_t index)
     return fc_json_as_text(fc_json_at(list, index));
 }
 
-/* The verdict is that of the whole rule set, so schemaIds must not leave out shapes that apply.
- * Returns false after sending an error response. */
+/* This node always validates against the whole rule set. So if the client lists schemaIds, the list
+ * must include every file whose shapes were applied. Returns false after sending an error
+ * response. */
 static bool check_all_shapes_named(struct fc_http_call *call, const struct request *request)
 {
     const struct fc_ruleset_files *files = fc_ruleset_files(request->rules);
@@ -185,11 +192,13 @@ static void reply_report(struct fc_http_call *call, struct request *request)
 
     fc_json_bool(json, "conforms", !request->violated);
     fc_json_time(json, "validatedAt", fc_http_now_ms(call));
-    fc_json_array(json, "validationResultIds"); /* one is required, but results are not stored */
+    /* XFSC's format requires an id here. Results are not stored, so it is always 0. */
+    fc_json_array(json, "validationResultIds");
     fc_json_uint(json, NULL, 0);
     fc_json_end(json);
     fc_json_object(json, "report");
     fc_json_bool(json, "conforms", !request->violated);
+    /* Insert the finished array verbatim. */
     fc_json_made(json, "violations", fc_buf_span(&violations));
     fc_json_end(json);
     fc_json_end(json);
@@ -202,7 +211,7 @@ static void reply_report(struct fc_http_call *call, struct request *request)
 static void validate_next_asset(struct fc_http_call *call)
 {
     struct request *request = fc_http_kept(call);
-    const struct fc_conformance *judgement = &request->validation.result;
+    const struct fc_conformance *verdict = &request->validation.result;
     const char *id = text_at(request->assets, request->next);
     char text[FC_HTTP_VALIDATION_TEXT_BYTES];
     request->replica = fc_http_replica(call);
@@ -214,17 +223,17 @@ static void validate_next_asset(struct fc_http_call *call)
                                          read_content, request};
     if (!fc_http_validate(call, &input, &request->validation))
         return;
-    if (judgement->outcome == FC_CONFORMANCE_UNCHECKED) {
+    if (verdict->outcome == FC_CONFORMANCE_UNCHECKED) {
         fc_http_fail(call, 422, "verification_error", "%.100s: %s", id,
-                     fc_http_validation_text(judgement, text));
+                     fc_http_validation_text(verdict, text));
         return;
     }
 
-    const int kind = fc_ruleset_kind_index(fc_span_str(judgement->kind));
+    const int kind = fc_ruleset_kind_index(fc_span_str(verdict->kind));
     if (kind >= 0)
         request->kinds |= 1U << kind;
-    request->violated = request->violated || judgement->outcome == FC_CONFORMANCE_VIOLATES;
-    add_violations(request->violations, judgement);
+    request->violated = request->violated || verdict->outcome == FC_CONFORMANCE_VIOLATES;
+    add_violations(request->violations, verdict);
 
     request->next++;
     if (request->next < fc_json_count(request->assets))

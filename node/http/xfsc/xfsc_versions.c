@@ -1,6 +1,8 @@
-/* XFSC version routes: an asset's versions and their signers. Only the current version's content is
- * stored. Clients number the versions from 1, oldest first, whereas the history lists the newest
- * first. */
+/* The version routes of the XFSC Federated Catalogue API: an asset's versions and their signers. An
+ * asset is an entry, and only its current version's content is stored.
+ *
+ * A version's `number`, which clients use, counts from 1 for the oldest. Its `index` in the history
+ * counts from 0 for the current one. So number = history.count - index. */
 #include "node/http/xfsc/xfsc.h"
 
 #include <stdio.h>
@@ -15,7 +17,7 @@
 enum { PAGE_SIZE_DEFAULT = 20, PAGE_SIZE_MAX = 100, NUMBER_BYTES = 24 };
 
 /* The asset that the request's path names, with its history. */
-struct requested {
+struct requested_asset {
     struct fc_replica *replica;
     struct fc_hash participant;
     struct fc_buf storage, key; /* `asset` points into these */
@@ -24,7 +26,7 @@ struct requested {
     bool found;
 };
 
-static void requested_finish(struct requested *requested)
+static void requested_finish(struct requested_asset *requested)
 {
     fc_buf_finish(&requested->storage);
     fc_buf_finish(&requested->key);
@@ -35,7 +37,7 @@ static void requested_finish(struct requested *requested)
 static enum fc_err load_first_match(void *ctx, const struct fc_hash *participant,
                                     const struct fc_entry *entry)
 {
-    struct requested *requested = ctx;
+    struct requested_asset *requested = ctx;
     enum fc_err err = fc_xfsc_asset_load(requested->replica, participant, entry, true,
                                          &requested->storage, &requested->asset);
     if (err == FC_OK)
@@ -49,13 +51,14 @@ static enum fc_err load_first_match(void *ctx, const struct fc_hash *participant
     return err == FC_OK ? FC_E_BOUND : err;
 }
 
-/* Returns false if the request was refused, or is suspended until `again` runs. The caller must
- * finish `requested` in any case. */
+/* Loads the asset that the path names. Returns false if the request was refused, or must wait for
+ * the search index; the handler `again` then runs later. The caller must finish `requested` in any
+ * case. */
 static bool find_requested(struct fc_http_call *call, fc_http_handler *again,
-                           struct requested *requested)
+                           struct requested_asset *requested)
 {
     struct fc_xfsc_found found;
-    *requested = (struct requested){.replica = fc_http_replica(call)};
+    *requested = (struct requested_asset){.replica = fc_http_replica(call)};
     if (!requested->replica ||
         !fc_xfsc_find(call, requested->replica, again, load_first_match, requested, &found))
         return false;
@@ -65,7 +68,7 @@ static bool find_requested(struct fc_http_call *call, fc_http_handler *again,
 }
 
 /* Responds with the metadata of a version whose content is no longer stored. */
-static void reply_past_version(struct fc_http_call *call, const struct requested *requested,
+static void reply_past_version(struct fc_http_call *call, const struct requested_asset *requested,
                                uint64_t number)
 {
     const struct fc_xfsc_version *version =
@@ -92,7 +95,7 @@ static void reply_past_version(struct fc_http_call *call, const struct requested
 bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again)
 {
     struct fc_span text;
-    struct requested requested = {.found = false};
+    struct requested_asset requested = {.found = false};
     uint64_t number = 0;
     bool current = false;
     if (!fc_http_query(call, "version", &text))
@@ -115,14 +118,15 @@ bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again)
 
 /* -- lists ------------------------------------------------------------------------------------- */
 
-struct page {
+/* The query parameters of a list. Pages count from 0. */
+struct pagination {
     uint64_t page, size, version; /* `version` is 0 to list all versions */
 };
 
-static bool read_page(struct fc_http_call *call, struct page *page)
+static bool read_pagination(struct fc_http_call *call, struct pagination *page)
 {
     struct fc_span text;
-    *page = (struct page){.size = PAGE_SIZE_DEFAULT};
+    *page = (struct pagination){.size = PAGE_SIZE_DEFAULT};
     if (fc_http_query_uint(call, "page", UINT32_MAX, &page->page) &&
         fc_http_query_count(call, "size", PAGE_SIZE_MAX, &page->size) &&
         (!fc_http_query(call, "version", &text) ||
@@ -136,14 +140,14 @@ static bool read_page(struct fc_http_call *call, struct page *page)
     return false;
 }
 
-static bool is_on_page(const struct page *page, uint64_t index)
+static bool is_on_page(const struct pagination *page, uint64_t index)
 {
     return index / page->size == page->page;
 }
 
 /* The issuer is known only for the current version; earlier ones show the feed's signer. */
-static void write_issuer(struct fc_json *json, const char *name, const struct requested *requested,
-                         bool current)
+static void write_issuer(struct fc_json *json, const char *name,
+                         const struct requested_asset *requested, bool current)
 {
     struct fc_document document = {.key = NULL};
     if (current && requested->asset.content.len > 0 &&
@@ -156,7 +160,8 @@ static void write_issuer(struct fc_json *json, const char *name, const struct re
     fc_document_finish(&document);
 }
 
-static void write_version(struct fc_json *json, const struct requested *requested, unsigned index)
+static void write_version(struct fc_json *json, const struct requested_asset *requested,
+                          unsigned index)
 {
     const struct fc_xfsc_version *version = &requested->history.versions[index];
     fc_json_object(json, NULL);
@@ -168,7 +173,7 @@ static void write_version(struct fc_json *json, const struct requested *requeste
     fc_json_end(json);
 }
 
-static void write_history_warnings(struct fc_json *json, const struct requested *requested)
+static void write_history_warnings(struct fc_json *json, const struct requested_asset *requested)
 {
     const char *no_content = NULL, *incomplete = NULL;
     if (requested->history.count > 1)
@@ -182,9 +187,9 @@ static void write_history_warnings(struct fc_json *json, const struct requested 
 /* GET /xfsc/assets/{id}/versions */
 void fc_xfsc_versions(struct fc_http_call *call)
 {
-    struct requested requested = {.found = false};
-    struct page page;
-    if (read_page(call, &page) && find_requested(call, fc_xfsc_versions, &requested)) {
+    struct requested_asset requested = {.found = false};
+    struct pagination page;
+    if (read_pagination(call, &page) && find_requested(call, fc_xfsc_versions, &requested)) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_span(json, "id", fc_http_param(call, "id"));
@@ -203,8 +208,9 @@ void fc_xfsc_versions(struct fc_http_call *call)
 
 /* -- provenance -------------------------------------------------------------------------------- */
 
-/* Writes the W3C PROV-O statement that a signed head implies. */
-static void write_statement(struct fc_json *json, const struct requested *requested,
+/* Writes "credentialContent": a string with a W3C PROV-O document, which says who published the
+ * version, when, and which version it revises. Version N is named "<id>:vN". */
+static void write_statement(struct fc_json *json, const struct requested_asset *requested,
                             struct fc_span id, unsigned index)
 {
     const struct fc_xfsc_version *version = &requested->history.versions[index];
@@ -239,7 +245,7 @@ static void write_statement(struct fc_json *json, const struct requested *reques
     fc_buf_finish(&text);
 }
 
-static void write_provenance(struct fc_json *json, const struct requested *requested,
+static void write_provenance(struct fc_json *json, const struct requested_asset *requested,
                              struct fc_span id, unsigned index)
 {
     const struct fc_xfsc_version *version = &requested->history.versions[index];
@@ -267,10 +273,10 @@ static void write_provenance(struct fc_json *json, const struct requested *reque
  * provenance credential, so a version whose head is no longer stored is left out. */
 void fc_xfsc_provenance(struct fc_http_call *call)
 {
-    struct requested requested = {.found = false};
-    struct page page;
+    struct requested_asset requested = {.found = false};
+    struct pagination page;
     uint64_t total = 0;
-    if (read_page(call, &page) && find_requested(call, fc_xfsc_provenance, &requested)) {
+    if (read_pagination(call, &page) && find_requested(call, fc_xfsc_provenance, &requested)) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_array(json, "items");
@@ -296,7 +302,7 @@ void fc_xfsc_provenance(struct fc_http_call *call)
 
 static void reply_revoked(struct fc_http_call *call)
 {
-    struct requested requested = {.found = false};
+    struct requested_asset requested = {.found = false};
     if (find_requested(call, reply_revoked, &requested)) {
         struct fc_json *json = fc_json_create();
         write_version(json, &requested, 0);
@@ -315,7 +321,7 @@ static void on_revoked(struct fc_http_call *call, enum fc_err code, struct fc_sp
         fc_xfsc_refuse_answer(call, code, text);
 }
 
-static void revoke(struct fc_http_call *call, const struct requested *requested,
+static void revoke(struct fc_http_call *call, const struct requested_asset *requested,
                    const struct fc_hash *caller)
 {
     char number[NUMBER_BYTES];
@@ -339,7 +345,7 @@ static void revoke(struct fc_http_call *call, const struct requested *requested,
 void fc_xfsc_revoke_version(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct requested requested = {.found = false};
+    struct requested_asset requested = {.found = false};
     struct fc_hash caller;
     if (replica && fc_xfsc_authorize(call, replica, &caller) &&
         find_requested(call, fc_xfsc_revoke_version, &requested)) {
