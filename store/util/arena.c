@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-/* Each block is as large as all earlier ones together, within the first two sizes below. Only a
- * single allocation that needs more gets a larger block. */
+/* Each new block is as large as all earlier ones together, but at least FIRST_BLOCK_BYTES and at
+ * most LARGEST_BLOCK_BYTES. Only a single allocation that needs more gets a larger block. */
 enum {
     FIRST_BLOCK_BYTES = 16 * 1024,
     LARGEST_BLOCK_BYTES = 64 * 1024 * 1024,
@@ -16,7 +16,7 @@ struct fc_arena_block {
     alignas(max_align_t) uint8_t bytes[];
 };
 
-static void allocate_from(struct fc_arena *arena, struct fc_arena_block *block)
+static void make_block_current(struct fc_arena *arena, struct fc_arena_block *block)
 {
     arena->at = block->bytes;
     arena->end = block->bytes + block->size;
@@ -49,7 +49,7 @@ static struct fc_arena_block *add_block(struct fc_arena *arena, size_t size)
     block->size = capacity;
     arena->blocks = block;
     arena->total_bytes += capacity;
-    allocate_from(arena, block);
+    make_block_current(arena, block);
     return block;
 }
 
@@ -89,7 +89,7 @@ void fc_arena_clear(struct fc_arena *arena)
         return;
     free_blocks(arena, kept->next);
     kept->next = NULL;
-    allocate_from(arena, kept);
+    make_block_current(arena, kept);
     arena->total_bytes = kept->size;
     if (kept->size > KEPT_BYTES)
         fc_arena_finish(arena);

@@ -15,9 +15,9 @@ static const char *const iris[] = {
 
 /* Positions in `iris`. */
 enum {
-    FIRST_ALTERNATIVE = 2,
-    LITERAL_FORM = 6,
-    TYPE = 7,
+    FIRST_ALTERNATIVE = 2, /* the properties before it give preferred labels */
+    LITERAL_FORM = 6,      /* the properties before it link a concept to a label */
+    TYPE = 7,              /* the entries after it are the types of non-concepts */
     IRI_COUNT = sizeof iris / sizeof iris[0]
 };
 
@@ -53,6 +53,7 @@ static bool rules_out_concept(const struct reader *reader, const struct fc_rdf_t
     return type > TYPE && type < IRI_COUNT;
 }
 
+/* Whether fc_skos_prune keeps the triple. It also counts the label statements. */
 static bool is_needed(void *ctx, const struct fc_rdf_triple *triple)
 {
     struct reader *reader = ctx;
@@ -118,7 +119,8 @@ static enum fc_err add_literal(struct reader *reader, fc_rdf_id id, bool preferr
                             term.language.len ? (const char *)term.language.data : NULL, preferred);
 }
 
-/* `id` is a literal or a SKOS-XL label. */
+/* Adds a label. `id` is either a literal, or a SKOS-XL label resource whose literalForm has the
+ * text. */
 static enum fc_err add_label(struct reader *reader, fc_rdf_id id, bool preferred)
 {
     if (fc_rdf_kind(reader->rdf, id) == FC_RDF_LITERAL)
@@ -132,7 +134,8 @@ static enum fc_err add_label(struct reader *reader, fc_rdf_id id, bool preferred
     return err;
 }
 
-/* Language files need not have skos:inScheme, so the namespace identifies the vocabulary. */
+/* Returns a concept's IRI without its last segment. That namespace identifies the vocabulary,
+ * because language files need not have skos:inScheme. It is empty for a blank node. */
 static struct fc_span namespace_of(struct fc_rdf_term term)
 {
     /* Start before the last character, so that a trailing separator is ignored. */
@@ -142,7 +145,8 @@ static struct fc_span namespace_of(struct fc_rdf_term term)
     return fc_span(term.text.data, len);
 }
 
-/* `triples` are those of one subject. */
+/* Adds one subject as a concept, with its preferred labels first. `triples` are all of that
+ * subject's statements. */
 static enum fc_err add_concept(struct reader *reader, const struct fc_rdf_triple *triples,
                                size_t count)
 {

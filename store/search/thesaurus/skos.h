@@ -8,7 +8,8 @@
 #include "store/search/thesaurus/thesaurus.h"
 
 /* Drops the statements that fc_skos_read ignores; call it after each file to save memory. Returns
- * the number of label statements that remain. Named graphs must have been joined. */
+ * the number of label statements that remain. Any named graphs must first be merged into the
+ * default graph. */
 size_t fc_skos_prune(struct fc_rdf *rdf);
 
 /* Builds a thesaurus, which the caller destroys. It sorts the graph as a side effect, and returns

@@ -11,6 +11,7 @@ struct fc_thesaurus_slot {
     struct fc_thesaurus *thesaurus;
     unsigned users;          /* searches that have acquired `thesaurus` */
     unsigned previous_users; /* during a swap, those that still have the previous one */
+    /* The lazy loader, until it has run. It is used without the mutex, by a single thread. */
     struct fc_thesaurus *(*load)(void *ctx);
     void *ctx;
 };

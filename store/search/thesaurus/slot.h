@@ -19,11 +19,13 @@ void fc_thesaurus_slot_destroy(struct fc_thesaurus_slot *slot); /* accepts NULL 
 struct fc_thesaurus *fc_thesaurus_slot_swap(struct fc_thesaurus_slot *slot,
                                             struct fc_thesaurus *thesaurus);
 
-/* For a single thread: the first search that expands words fills the slot by calling `load`. */
+/* Arranges for the slot to be filled by `load` when a search first needs the thesaurus. This is not
+ * thread-safe: use it only if a single thread searches. */
 void fc_thesaurus_slot_defer(struct fc_thesaurus_slot *slot,
                              struct fc_thesaurus *(*load)(void *ctx), void *ctx);
 
-/* Returns NULL if `slot` is NULL or empty. Pass any other result to fc_thesaurus_slot_release. */
+/* Borrows the current thesaurus for one search. Returns NULL if `slot` is NULL or empty. Pass any
+ * other result to fc_thesaurus_slot_release. */
 const struct fc_thesaurus *fc_thesaurus_slot_acquire(struct fc_thesaurus_slot *slot);
 void fc_thesaurus_slot_release(struct fc_thesaurus_slot *slot,
                                const struct fc_thesaurus *thesaurus);

@@ -8,7 +8,10 @@ enum { FORMAT = 1 }; /* raise it when the tables or the reading of labels change
 
 /* A snapshot is a checksum, this header and the tables, in the machine's byte order. */
 struct header {
+    /* The members of struct fc_thesaurus_counts. */
     uint32_t concepts, labels, languages, unsupported, unsearchable;
+    /* The size of the labels' texts, the capacities of the two hash tables, and the number of
+     * entries in the table of words. */
     uint32_t text_bytes, key_slots, word_slots, words;
 };
 
@@ -75,7 +78,8 @@ enum fc_err fc_thesaurus_encode(const struct fc_thesaurus *thesaurus, struct fc_
     return err;
 }
 
-/* Even after an error, `thesaurus` owns the tables that were copied. */
+/* Fills an empty thesaurus with copies of the tables in `rest`, the bytes after the header. Even
+ * after an error, `thesaurus` owns the tables that were copied. */
 static enum fc_err copy_tables(const struct header *header, struct fc_span rest,
                                struct fc_thesaurus *thesaurus)
 {

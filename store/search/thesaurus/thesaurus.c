@@ -6,6 +6,7 @@
 #include "store/util/list.h"
 #include "store/util/text.h"
 
+/* A mask of languages is stored as a value of a hash table, which must be below UINT32_MAX. */
 _Static_assert(FC_LABEL_UNTAGGED < 31, "a set of languages is a value of a hash table");
 
 enum { ACRONYM_LETTERS = 3 };
@@ -83,7 +84,9 @@ void fc_label_key_add(struct fc_concept_phrase *key, struct fc_stemmer *stemmer,
     fc_concept_phrase_add(key, fc_stem(stemmer, language, word), stop_word_in & 1u << language);
 }
 
-/* As in store/index/thesaurus/phrase.h, stop words are dropped if two other words remain. */
+/* Hashes a lookup key with its language. Stop words are left out if at least two other words
+ * remain, as in store/index/thesaurus/phrase.h. The key carries a hash with them (`hash_all`) and
+ * one without (`hash_content`). */
 static uint32_t key_hash(const struct fc_concept_phrase *key, int language)
 {
     uint64_t hash =
@@ -108,13 +111,16 @@ bool fc_thesaurus_next(const struct fc_thesaurus *thesaurus, struct fc_hash_prob
 
 /* -- building ---------------------------------------------------------------------------------- */
 
+/* What is computed from a label's text before the label is stored. */
 struct analysis {
     struct fc_concept_phrase key;
     uint32_t hashes[FC_LABEL_WORDS_MAX]; /* of its words */
     size_t words;
 };
 
-/* Returns false if the label is too long, or has only stop words and single letters, like "A&E". */
+/* Computes a label's lookup key and the hashes of its words. Returns false if the label is too
+ * long, or has only stop words and single letters, like "A&E". fc_small_word returns the languages
+ * in which a word is a stop word. */
 static bool analyse_label(struct fc_stemmer *stemmer, int language, struct fc_span text,
                           struct analysis *out)
 {
@@ -169,6 +175,8 @@ static enum fc_err reserve_label(struct fc_thesaurus *thesaurus, struct fc_span 
     return fc_hash_table_reserve(&thesaurus->words, FC_LABEL_WORDS_MAX);
 }
 
+/* Adds `language` to the mask of each of the label's words. The hash table cannot update a value,
+ * so an existing entry is removed and added again. */
 static void add_words(struct fc_thesaurus *thesaurus, const struct analysis *analysis, int language)
 {
     for (size_t i = 0; i < analysis->words; i++) {

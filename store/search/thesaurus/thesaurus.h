@@ -1,6 +1,11 @@
-/* Loaded thesaurus: the concepts and labels of the SKOS files that the operator configured. It is
- * used only for query expansion. Labels have the same lookup keys as the words of the built-in
- * table (store/index/thesaurus/concepts.h). Once built, any number of threads may read it. */
+/* Loaded thesaurus: the concepts of the SKOS files that the operator configured, and their labels.
+ * A label is one name of a concept in one language. The thesaurus is used only to expand queries
+ * with synonyms.
+ *
+ * A label is looked up by a key that is computed from the stems of its words, in the same way as in
+ * the built-in thesaurus (store/index/thesaurus/concepts.h). A "folded" word is in lower case and
+ * has no accents. Sets of languages are bit masks. Once the thesaurus is built, any number of
+ * threads may read it. */
 #ifndef FC_STORE_SEARCH_THESAURUS_THESAURUS_H
 #define FC_STORE_SEARCH_THESAURUS_THESAURUS_H
 
@@ -9,15 +14,16 @@
 
 enum {
     FC_LABEL_WORDS_MAX = 12,
-    FC_LABEL_UNTAGGED = FC_STEM_LANGUAGES, /* as a language: the label counts in all */
+    /* The language number of a label without a language tag, which counts in every language. */
+    FC_LABEL_UNTAGGED = FC_STEM_LANGUAGES,
 };
 
 struct fc_label {
     struct fc_span text; /* borrowed from the thesaurus */
     uint32_t concept;
     uint8_t language; /* as in fc_stem_language, or FC_LABEL_UNTAGGED */
-    bool preferred;
-    bool acronym; /* up to three capitals, which the index cannot tell from a word: "CAP" */
+    bool preferred;   /* a skos:prefLabel, not an alternative or hidden one */
+    bool acronym;     /* up to three capitals, which the index cannot tell from a word: "CAP" */
 };
 
 struct fc_thesaurus_counts {
@@ -64,7 +70,8 @@ static inline int fc_label_stemmer(int language)
 void fc_label_key_add(struct fc_concept_phrase *key, struct fc_stemmer *stemmer, int language,
                       struct fc_span word, uint32_t stop_word_in);
 
-/* Iterator over the labels whose key has the same hash; the caller compares their stems. */
+/* These two functions iterate over the labels that may have this key. Only hashes are compared, so
+ * the caller must check each label's words. The second returns false after the last label. */
 struct fc_hash_probe fc_thesaurus_probe(const struct fc_thesaurus *thesaurus,
                                         const struct fc_concept_phrase *key, int language);
 bool fc_thesaurus_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,

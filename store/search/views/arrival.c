@@ -18,7 +18,8 @@ static bool is_mark(struct fc_span key)
     return key.len == MARK_KEY_BYTES && key.data[0] == FC_INDEX_ARRIVED;
 }
 
-/* The number of public documents before a mark; 0 if they were numbered by another index. */
+/* Returns the number of public documents that arrived before a mark, or 0 if the public index has
+ * been rebuilt since. */
 static uint32_t public_before(struct fc_span mark, const struct fc_index *index)
 {
     bool valid = mark.len == MARK_BYTES && fc_get_be64(mark.data) == index->epoch;
@@ -70,8 +71,10 @@ enum fc_err fc_arrival_mark_view(struct fc_replica *view, const struct fc_replic
     return fc_index_row_put(index, &key, fc_span(row, sizeof row));
 }
 
-/* The upper 32 bits are a public document's number or, in a view, that of the next public one to
- * arrive. The lower bits put a view's documents before that public one. */
+/* Computes a document's place in the order, from two 32-bit halves:
+ * - A public document has its own number, and then UINT32_MAX.
+ * - A view's document has the number of the next public document to arrive, and then its own number
+ *   in the whole search. So it sorts just before that public document. */
 static enum fc_err arrival_in(struct fc_search_run *part, uint32_t doc, uint64_t *arrival)
 {
     if (part->view == 0) {

@@ -10,6 +10,8 @@ enum { OWN, OTHER, SIDES };
 
 /* One of two views, as it was when they were last compared. */
 struct side {
+    /* The epoch is a random number that identifies the view's index, and changes when that is
+     * rebuilt. `commit` is the number of the commit that was compared. */
     uint64_t epoch, commit;
     struct fc_docs *seen; /* its visible documents */
 };
@@ -19,12 +21,12 @@ struct pair {
     uint32_t docs[SIDES];
 };
 
-/* What a view has in common with another, which is known by the random epoch of its index. */
+/* The offers that a view has in common with one earlier view. */
 struct overlap {
     struct side sides[SIDES];
     struct pair *pairs;
     size_t count, cap;
-    struct fc_docs *docs; /* the own documents of the pairs */
+    struct fc_docs *docs; /* the OWN document of every pair */
 };
 
 struct fc_copies {
@@ -61,7 +63,9 @@ static struct overlap *find_or_evict_overlap(struct fc_copies *copies, uint64_t 
     return oldest;
 }
 
-/* Finds the visible document of `to` with the same participant and key, or returns FC_E_MISSING. */
+/* Finds the visible document of view `to` that has the same participant and key as `doc` in view
+ * `from`, or returns FC_E_MISSING. An index refers to a feed by a generation number that is local
+ * to its replica, so the lookup goes through the participant's id. */
 static enum fc_err find_copy(struct fc_search_run *from, uint32_t doc, struct fc_search_run *to,
                              uint32_t *copy)
 {
@@ -79,6 +83,8 @@ static enum fc_err find_copy(struct fc_search_run *from, uint32_t doc, struct fc
     return err == FC_OK && !fc_docs_has(to->seen, *copy) ? FC_E_MISSING : err;
 }
 
+/* Looks for a document of one side in the opposite view, and records the pair unless it is known
+ * already. */
 static enum fc_err add_pair(struct overlap *overlap, struct fc_search_run *const parts[SIDES],
                             unsigned side, uint32_t doc)
 {
@@ -135,8 +141,9 @@ static void drop_stale_pairs(struct overlap *overlap, struct fc_search_run *cons
     overlap->count = kept;
 }
 
-/* Document numbers are reassigned with a new index, which has another epoch, and after an aborted
- * transaction. `part->number` is the commit being searched, or 0 if its data may still change. */
+/* Whether the cached document numbers are still valid. They are reassigned in a rebuilt index,
+ * which has another epoch, and after an aborted transaction. `part->number` is the commit being
+ * searched, or 0 if its data may still change. */
 static bool has_same_numbers(const struct side *side, const struct fc_search_run *part)
 {
     return side->commit > 0 && part->number > 0 && side->epoch == part->index->epoch;
@@ -174,6 +181,8 @@ static enum fc_err update_overlap(struct overlap *overlap, struct fc_search_run 
     return err;
 }
 
+/* Adds to `part->copies` the documents that the earlier view `other` has too. The cache is in
+ * `part->memory`, which outlives the search. */
 static enum fc_err add_copies(struct fc_search_run *part, struct fc_search_run *other)
 {
     struct fc_search_run *const parts[SIDES] = {part, other};
@@ -209,6 +218,8 @@ enum fc_err fc_run_join_seen(struct fc_search_run *run)
         /* Part 0 is the public replica, which is not compared. */
         for (uint32_t earlier = 1; earlier < i && err == FC_OK; earlier++)
             err = add_copies(part, run->parts[earlier]);
+        /* Convert the visible documents (`seen`) to the numbering of the whole search, leaving out
+         * the copies. */
         if (err == FC_OK)
             err = fc_part_lift(part, part->seen, &part->shown);
         if (err == FC_OK)

@@ -6,9 +6,11 @@
 #include "store/search/read/names.h"
 #include "store/search/views/arrival.h"
 
+/* A hit from one part's page. A document has one number in its own part and another in the joint
+ * run; `ranked.doc` is the joint one. */
 struct candidate {
     struct fc_ranked ranked;
-    uint64_t arrival;
+    uint64_t arrival;       /* its place in the order of arrival.h */
     size_t key_at, key_len; /* its name's sort key, in the merge's `keys` */
 };
 
@@ -37,6 +39,9 @@ static int compare_candidates(const void *a, const void *b, void *ctx)
     return fc_sort_ascends(merge->run->query->sort) ? order : -order;
 }
 
+/* Appends the sort key of a document's name to `merge->keys`. With a collation, the key is computed
+ * from the name as written. Otherwise it is the name in the index's row, which is folded to lower
+ * case without accents. */
 static enum fc_err add_name_key(struct merge *merge, uint32_t doc)
 {
     struct fc_search_run *part = fc_run_locate(merge->run, &doc);
@@ -68,7 +73,8 @@ static enum fc_err add_candidate(struct merge *merge, struct fc_ranked ranked)
     return fc_run_arrival(merge->run, ranked.doc, &added->arrival);
 }
 
-/* Converts `start` to the same position in a part's own numbers. */
+/* Converts `start` from the joint numbering to the same position in one part's numbering. The
+ * cursor's document may belong to another part, its `owner`. */
 static enum fc_err translate_start(const struct merge *merge, struct fc_search_run *part,
                                    struct fc_page_start *start)
 {
@@ -82,9 +88,9 @@ static enum fc_err translate_start(const struct merge *merge, struct fc_search_r
     }
     if (err == FC_OK && owner != part) {
         err = fc_arrival_first_doc(part, arrival, &doc);
-        /* `doc` is now this part's first document after the cursor's. A page excludes its start, so
-         * for an ascending one step back. From 0 this wraps around, and the page's own increment
-         * undoes that. */
+        /* `doc` is now this part's first document that arrived after the cursor's. An ascending
+         * page must include it, but a page begins after its start, so step back by one. If `doc` is
+         * 0, this wraps around, and the finder's own increment wraps back. */
         if (fc_sort_ascends(merge->run->query->sort))
             doc--;
     }
@@ -126,6 +132,7 @@ static enum fc_err add_part(struct merge *merge, struct fc_search_run *part, fc_
     if (by_relevance) {
         err = rank_part(part, find, start, wanted, list, &count);
     } else {
+        /* Give the part its share of the joint matches, in its own numbering. */
         err = fc_part_share_found(part);
         if (err == FC_OK)
             err = find(part, &start, wanted, list, &count);

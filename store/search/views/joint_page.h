@@ -7,18 +7,21 @@
 
 #include "store/search/read/sort_by_name.h"
 
-struct fc_page_start { /* a page starts after this position */
-    bool given;        /* false for the first page */
-    uint32_t score, doc;
+struct fc_page_start {          /* a page starts after this position */
+    bool given;                 /* false for the first page */
+    uint32_t score, doc;        /* of the previous page's last hit */
     struct fc_name_cursor name; /* used instead when sorting by name */
 };
 
-/* Finds the first `wanted` of run->found after `start`. `list` has capacity for twice as many. */
+/* Lists the first `wanted` matches (`run->found`) that follow `start`, and sets `*count`. `list`
+ * has capacity for twice `wanted`. */
 typedef enum fc_err fc_page_finder(struct fc_search_run *run, const struct fc_page_start *start,
                                    uint32_t wanted, struct fc_ranked *list, uint32_t *count);
 
-/* Finds the page of any run, using a finder that handles one part. To rank by relevance, `find` is
- * called with the joint run, which has the ranking words; otherwise with the part. */
+/* Finds a page of a search over one replica or several, by calling `find` once for each replica.
+ * Normally `find` gets that replica's part. When sorting by relevance it gets the joint run
+ * instead, narrowed to that replica's matches, because only the joint run has the words'
+ * weights. */
 FC_MUST_USE enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
                                           const struct fc_page_start *start, uint32_t wanted,
                                           struct fc_ranked *list, uint32_t *count);
