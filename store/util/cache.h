@@ -22,19 +22,20 @@ enum {
 
 struct fc_cache_budget { /* thread-safe; it must outlive its claims */
     size_t bytes_max;
-    atomic_size_t bytes;
+    atomic_size_t bytes; /* the sum of all claims */
 };
 
-/* One owner's share of a budget. Caches that need their own layout use a claim directly. */
+/* The memory that one cache has charged to a budget. A struct fc_cache contains a claim. Caches
+ * with other data structures use one directly. */
 struct fc_cache_claim {
     struct fc_cache_budget *budget; /* may be NULL */
     size_t bytes;
 };
 
-/* Records how much memory the owner uses now. Set it to 0 before the owner is freed. */
+/* Records how much memory the claim's cache uses now. Set it to 0 before that cache is freed. */
 void fc_cache_claim_set(struct fc_cache_claim *claim, size_t bytes);
 
-/* Whether `more` bytes fit both the owner's own limit and the budget. */
+/* Whether `more` additional bytes fit both the cache's own limit, `bytes_max`, and the budget. */
 bool fc_cache_claim_fits(const struct fc_cache_claim *claim, size_t more, size_t bytes_max);
 
 /* The fixed parameters of a cache. */
@@ -57,7 +58,8 @@ void fc_cache_init(struct fc_cache *cache, const struct fc_cache_kind *kind,
                    struct fc_cache_budget *budget);
 void fc_cache_finish(struct fc_cache *cache);
 
-/* Empties the cache if `version`, usually a commit's number, differs from the last one or is 0. */
+/* Declares which version of the data is being read, usually a commit's number. The cache is emptied
+ * if that differs from the previous version. Version 0 always empties it. */
 void fc_cache_enter(struct fc_cache *cache, uint64_t version);
 
 /* The value of `key`, or NULL. Values are 8-byte aligned, and valid until an entry is added or

@@ -12,7 +12,8 @@ bool fc_date_valid(unsigned year, unsigned month, unsigned day);
 /* Days since 1970-01-01. `month` is 1 to 12; a `day` past its end counts into the next month. */
 int32_t fc_date_days(int32_t year, int32_t month, int32_t day);
 
-/* Every syntax has 2026-03-31, an optional time (T10:00:00.5) and an optional zone (Z, +02:00). */
+/* Every syntax accepts a date such as 2026-03-31, with an optional time (T10:00:00.5) and an
+ * optional zone (Z, +02:00). The comments list what each accepts in addition. */
 enum fc_date_syntax {
     FC_DATE_XSD,     /* XML Schema 1.1, 3.3.7 and 3.3.9: also signed and longer years, 24:00:00 */
     FC_DATE_RFC3339, /* also "t" or a space for "T", "z", hour 24 and leap seconds */
@@ -21,6 +22,7 @@ enum fc_date_syntax {
 };
 
 struct fc_date {
+    /* The smallest unit that the text gave. */
     enum { FC_DATE_YEAR, FC_DATE_MONTH, FC_DATE_DAY, FC_DATE_TIME } precision;
     unsigned year, month, day, hour, minute, second; /* the year without its sign */
     struct fc_span fraction;                         /* of a second, with its point: ".25" */

@@ -23,6 +23,7 @@ struct fc_member {
     void (*get)(struct fc_unpack *in, void *member);     /* the custom decoder */
 };
 
+/* Makes the row for a member of the struct `type`. */
 #define FC_MEMBER_OF(kind, type, member, max)                                                      \
     {kind, sizeof(((type *)0)->member), offsetof(type, member), max, NULL, NULL}
 

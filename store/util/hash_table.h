@@ -42,8 +42,8 @@ void fc_hash_table_remove(struct fc_hash_table *table, uint32_t hash, uint32_t v
 /* Iterator over the values that have one hash. Any change to the table invalidates it. */
 struct fc_hash_probe {
     const struct fc_hash_table *table;
-    uint32_t hash, at;
-    uint32_t value; /* set when fc_hash_probe_next returns true */
+    uint32_t hash, at; /* `at` is the next slot to examine, before masking */
+    uint32_t value;    /* set when fc_hash_probe_next returns true */
 };
 
 static inline struct fc_hash_probe fc_hash_table_probe(const struct fc_hash_table *table,

@@ -28,6 +28,7 @@ static inline uint64_t fc_quick_hash_keyed(const uint64_t key[2], struct fc_span
     const uint8_t *at = bytes.data;
     size_t len = bytes.len;
     uint64_t hash = seed ^ len;
+    /* fc_bytes_word packs a short input into one 64-bit word. */
     if (len < 8)
         return fc_quick_hash_fold(fc_bytes_word(at, len) ^ key[0], key[1] ^ hash);
     for (; len > 16; at += 16, len -= 16) {

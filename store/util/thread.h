@@ -5,7 +5,8 @@
 #include <pthread.h>
 #include <stdbool.h>
 
-/* A thread's role determines which data it may use. The main thread has the first role. */
+/* A thread's role determines which data it may use; the comments below list that data. The main
+ * thread has the role FC_THREAD_LOOP. */
 enum fc_thread_role {
     FC_THREAD_LOOP,     /* everything; it is the only writer */
     FC_THREAD_READER,   /* its own snapshot, and configuration that does not change */

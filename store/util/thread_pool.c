@@ -85,7 +85,8 @@ static void *worker_main(void *arg)
     return NULL;
 }
 
-/* Returns false if memory runs out. */
+/* Creates a thread's private state with the plan's callback, if it has one. Returns false if memory
+ * runs out. */
 static bool create_thread_state(struct fc_thread_pool *pool, void **thread_state)
 {
     *thread_state = NULL;

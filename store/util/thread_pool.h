@@ -1,5 +1,6 @@
-/* Thread pool that returns jobs in submission order. One thread at a time puts and takes jobs, and
- * runs jobs itself while it waits. Worker threads start only once there are many jobs. */
+/* Thread pool that returns jobs in submission order. The caller submits ("puts") jobs and collects
+ * ("takes") the finished ones; only one thread at a time may do so. While it waits for a job, the
+ * caller's thread runs jobs too. Worker threads start only once there are many jobs. */
 #ifndef FC_STORE_UTIL_THREAD_POOL_H
 #define FC_STORE_UTIL_THREAD_POOL_H
 
@@ -8,9 +9,10 @@
 enum { FC_THREAD_POOL_JOBS = 4096 }; /* the most jobs that can be put and not yet taken */
 
 struct fc_thread_pool_plan {
-    void *ctx;
+    void *ctx;        /* passed to the callbacks */
     uint32_t threads; /* the most threads, including the caller's; 0 means one per online core */
-    size_t bytes_max; /* workers pause while results of this size wait to be taken */
+    /* Workers pause while the results that wait to be taken add up to this many bytes. */
+    size_t bytes_max;
     /* Optional callbacks that create and free one thread's private state. The first state is
      * created for the caller's thread. Creating it returns NULL when out of memory. */
     void *(*equip)(void *ctx);
