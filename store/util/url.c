@@ -58,6 +58,8 @@ static void split_from_authority(struct fc_span rest, size_t prefix_len, struct 
     url->port = port.len > 0 ? skip_bytes(port, 1) : port;
 }
 
+/* With `typed`, a text without "//" begins with its authority: in "localhost:8080", "localhost" is
+ * the host and not a scheme. */
 static struct fc_url split_url(struct fc_span text, bool typed)
 {
     if (text.len == 0)
@@ -101,6 +103,7 @@ struct fc_span fc_url_host(struct fc_span iri)
     static const char did[] = "did:web:";
     if (fc_ascii_begins(iri, did)) {
         iri = skip_bytes(iri, sizeof did - 1);
+        /* In a did:web, ':' starts the path, and "%3A" the port. */
         return take_until(&iri, ":%/?#");
     }
     const struct fc_url url = fc_url_split(fc_ascii_trim(iri));

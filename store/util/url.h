@@ -60,7 +60,8 @@ struct fc_span fc_url_query(const char *url);
  * there are no more. */
 bool fc_url_next_parameter(struct fc_span *query, struct fc_url_parameter *parameter);
 
-/* Writes a parameter's decoded value, or "" and returns false if it is absent. */
+/* Writes a parameter's decoded value to `out`. If the parameter is absent, writes "" and returns
+ * false. */
 bool fc_url_query_get(const char *url, const char *name, char out[FC_URL_BYTES]);
 
 /* Copies the URL without its fragment and the named parameters; `names` is NULL-terminated. */

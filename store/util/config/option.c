@@ -61,7 +61,9 @@ static const struct fc_option *find_positional(const struct fc_option *options, 
 static void store_quantity(const struct fc_option *option, const char *arg, uint64_t *value,
                            struct argp_state *state)
 {
-    enum fc_quantity_kind kind = FC_QUANTITY_OFFSET; /* a duration in milliseconds */
+    /* Durations are in milliseconds here, which is the base unit of FC_QUANTITY_OFFSET. That of
+     * FC_QUANTITY_DURATION is the microsecond. */
+    enum fc_quantity_kind kind = FC_QUANTITY_OFFSET;
     if (option->kind == FC_OPTION_NUMBER)
         kind = FC_QUANTITY_COUNT;
     else if (option->kind == FC_OPTION_SIZE)

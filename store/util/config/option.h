@@ -29,9 +29,10 @@ struct fc_option {
         FC_OPTION_DURATION, /* in milliseconds */
         FC_OPTION_CALL,     /* passes the value to `call` */
     } kind;
-    size_t place, count_place; /* where the value, and the count of a list, lie in the input */
-    uint64_t max, min;         /* of the value; for FC_OPTION_TEXTS, `max` is the array's length */
-    int group, flags;          /* as in argp */
+    /* The offsets in `struct input` of the value and, for a list, of its count. */
+    size_t place, count_place;
+    uint64_t max, min; /* of the value; for FC_OPTION_TEXTS, `max` is the array's length */
+    int group, flags;  /* as in argp */
     /* Handles the value: `state->input` is the command's input, and argp_error() rejects it. */
     void (*call)(const struct fc_option *option, const char *arg, struct argp_state *state);
 };

@@ -6,6 +6,7 @@
 
 #include "store/util/bytes.h"
 
+/* Each comment names the base unit in which values are stored, and gives examples of input. */
 enum fc_quantity_kind {
     FC_QUANTITY_COUNT,     /* 1000 */
     FC_QUANTITY_DURATION,  /* microseconds: 250 us, 20 ms, 10 s, 5 min, 1 h, 2 d */

@@ -36,8 +36,8 @@ __attribute__((format(printf, 4, 5))) static enum fc_err fail(struct reader *rea
     return err;
 }
 
-/* The position of byte `offset`, or the start of `line` (from 0) if that comes first. Lines end
- * with LF, CR or CRLF. */
+/* Returns the position of byte `offset`, or of the start of `line` (from 0) if that comes first.
+ * Callers pass SIZE_MAX for the one that they do not use. Lines end with LF, CR or CRLF. */
 static yaml_mark_t find_position(struct fc_span text, size_t offset, size_t line)
 {
     yaml_mark_t mark = {0};
@@ -131,6 +131,7 @@ static enum fc_err next_event(struct reader *reader, yaml_event_t *event)
     if (parser->error != YAML_READER_ERROR)
         return fail_syntax(reader);
 
+    /* What libyaml calls a reader error is a byte that is not allowed in the text. */
     yaml_mark_t position = find_position(reader->text, parser->problem_offset, SIZE_MAX);
     unsigned byte = (unsigned)parser->problem_value & 0xff;
     if (parser->problem_value >= 0 && parser->problem_value < ' ')
@@ -170,7 +171,7 @@ static enum fc_err read_alias(struct reader *reader, const yaml_event_t *event,
                 reader->lenient ? "undefined alias" : "aliases are not supported");
 }
 
-/* Reads the last key of `map`. */
+/* Reads a key into the last slot of `map`, and rejects it if it is a duplicate. */
 static enum fc_err read_key(struct reader *reader, const yaml_event_t *event, unsigned depth,
                             struct fc_yaml_node *map)
 {
@@ -241,7 +242,8 @@ static enum fc_err read_node(struct reader *reader, const yaml_event_t *event, u
     if (event->type == YAML_ALIAS_EVENT)
         return read_alias(reader, event, node);
 
-    /* Scalars, lists and maps have these as the common initial members of the union. */
+    /* libyaml's events for scalars, lists and maps all begin with the members `anchor` and `tag`,
+     * so `data.scalar` can be used to read them for all three. */
     const char *anchor = (const char *)event->data.scalar.anchor;
     if (!reader->lenient && (anchor || event->data.scalar.tag))
         return fail(reader, FC_E_FORMAT, event->start_mark, "%s are not supported; remove this one",
@@ -274,7 +276,8 @@ static bool is_null(const char *text)
     return fc_is_one_of(text, nulls);
 }
 
-/* Whether an event may follow the first document. */
+/* Whether an event may follow the first document. A lenient reader allows further documents if they
+ * are empty, which libyaml reports as a null scalar. */
 static bool may_follow_document(const struct reader *reader, const yaml_event_t *event)
 {
     if (event->type == YAML_SCALAR_EVENT)

@@ -37,8 +37,9 @@ struct fc_yaml_fault {
 FC_MUST_USE enum fc_err fc_yaml_parse(struct fc_span text, size_t bytes_max,
                                       struct fc_yaml_node *root, struct fc_yaml_fault *error);
 
-/* The same, but resolves aliases, and ignores tags and empty documents after the first. Aliases
- * are not expanded, so they do not count towards the limits: do not walk the whole tree. */
+/* Like fc_yaml_parse, but accepts aliases, and ignores tags and empty documents after the first. An
+ * alias shares the anchored node's children, which count towards the limits only once. A small text
+ * can therefore stand for a huge tree, so do not walk all of it. */
 FC_MUST_USE enum fc_err fc_yaml_parse_lenient(struct fc_span text, struct fc_yaml_node *root,
                                               struct fc_yaml_fault *error);
 void fc_yaml_finish(struct fc_yaml_node *root);

@@ -93,8 +93,9 @@ static enum fc_err reformat(struct fc_span bytes, int depth, struct fc_buf *out)
 
 enum fc_err fc_json_compact(struct fc_span bytes, struct fc_buf *out)
 {
-    /* Most stored documents are compact already, and can be copied. fc_json_regular_len gives the
-     * length of a valid text that contains none of these, and otherwise 0. */
+    /* Most stored documents are compact already, and can be copied. fc_json_regular_len sets `len`
+     * to the text's length if it is valid and has no white space between tokens, no number and no
+     * optional escape. Otherwise `len` is 0. */
     const unsigned needs_rewrite = FC_JSON_SEEN_SPACE | FC_JSON_SEEN_NUMBER | FC_JSON_SEEN_ESCAPE;
     size_t len;
     enum fc_err err = fc_json_regular_len(bytes, needs_rewrite, &len);

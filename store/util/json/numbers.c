@@ -38,6 +38,8 @@ bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number)
             while (i < text.len && is_number_char(text.data[i]))
                 i++;
             *number = fc_span(text.data + from, i - from);
+            /* A number at the very end is skipped, because no byte follows that would stop strtod
+             * or strtoll. */
             if (i < text.len && fc_numbers_is_beyond(*number)) {
                 *at = i;
                 return true;

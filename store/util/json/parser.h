@@ -8,6 +8,8 @@
 #include "store/util/json/json.h"
 #include "store/util/json/scan.h"
 
+/* Features that the parser has met in the input. They tell a caller whether the text can be copied
+ * as it is, or needs a stricter check. */
 enum fc_json_seen {
     FC_JSON_SEEN_SPACE = 1,     /* white space between tokens */
     FC_JSON_SEEN_NUMBER = 2,    /* any number */
@@ -52,8 +54,9 @@ static inline bool fc_json_parser_accept(struct fc_json_parser *parser, uint8_t 
     return true;
 }
 
-/* Reads a string. `*text` points into the input, or into the arena if there were escapes; in both
- * cases it is followed by one byte that the parser does not need again. */
+/* Reads a string. `*text` points into the input, or into the arena if there were escapes. In both
+ * cases the parser does not need the byte after it again, so a caller that owns the input may put a
+ * NUL there. */
 static inline bool fc_json_parser_string(struct fc_json_parser *parser, struct fc_span *text)
 {
     if (fc_json_parser_peek(parser) != '"')
