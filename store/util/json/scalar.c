@@ -106,9 +106,9 @@ static void increment_last_digit(struct digits *digits)
     }
 }
 
-/* Whether a number with this many digits round-trips. If any does, the nearest does, except at a
- * power of two: doubles below it are twice as dense, so the nearest may fail where the next larger
- * succeeds. */
+/* Whether some decimal number of `count` digits parses back to `value`; if so, `out` holds it.
+ * Normally only the nearest one can. But just below a power of two, doubles are twice as dense as
+ * above it. There the nearest may fail while the next larger one succeeds, so both are tried. */
 static bool round_trips(double value, int count, struct digits *out)
 {
     round_to_digits(value, count, out);

@@ -53,8 +53,8 @@ static int by_hash_name_position(const void *a, const void *b)
     return order != 0 ? order : (x->at > y->at) - (x->at < y->at);
 }
 
-/* Marks `later`, whose name `earlier` already has, as FC_JSON_NONE. If the last value is to be
- * kept, it first replaces the earlier one. */
+/* Resolves two members with the same name. If the last value is to be kept, `later` is copied over
+ * `earlier`. In either case `later` is then marked as dropped, with the kind FC_JSON_NONE. */
 static void drop_duplicate(struct fc_json_loader *loader, const struct fc_json_view *earlier,
                            struct fc_json_view *later)
 {
@@ -164,8 +164,9 @@ static const struct fc_json_view *find_earlier(const struct fc_json_view *object
 
 /* -- values ------------------------------------------------------------------------------------ */
 
-/* Terminates a string, unless the input is read in place: a NUL replaces the closing quote. In a
- * document, the string ends at its first U+0000. */
+/* NUL-terminates a string, unless the input is read in place: the NUL replaces the closing quote.
+ * For FC_JSON_TREE_DOCUMENT, a string also ends at its first U+0000. It can have one only if the
+ * parser has set FC_JSON_SEEN_IRREGULAR. */
 static inline bool finish_string(struct fc_json_loader *loader, struct fc_span *text)
 {
     char *string = (char *)(uintptr_t)text->data;
@@ -239,6 +240,7 @@ static bool read_elements(struct fc_json_loader *loader, struct fc_json_view *pa
     if (is_object && parent->count > LINEAR_SEARCH_MEMBERS &&
         !drop_duplicates_by_sorting(loader, parent))
         return false;
+    /* If fewer elements were kept than parsed, there were duplicate names. */
     if (parent->count < parsed && loader->duplicates == FC_JSON_REFUSE)
         return fail(loader, FC_E_JSON);
 
@@ -246,7 +248,9 @@ static bool read_elements(struct fc_json_loader *loader, struct fc_json_view *pa
         parent->source_len = (uint32_t)(parser->at - parent->at);
     if (loader->tree != FC_JSON_TREE_VALUE || parsed == 0)
         return true;
-    if (depth == loader->depth_max) /* its scalars are one level too deep */
+    /* The rest applies to a non-empty array or object of FC_JSON_TREE_VALUE. Scalars count as a
+     * level there, so at the depth limit any element is too deep. */
+    if (depth == loader->depth_max)
         return fail(loader, FC_E_BOUND);
     return is_object || index_items(loader, parent);
 }
@@ -255,6 +259,7 @@ __attribute__((always_inline)) static inline bool read_value(struct fc_json_load
                                                              struct fc_json_view *value,
                                                              unsigned depth)
 {
+    /* Skip white space, so that `at` is the value's first byte. */
     (void)fc_json_parser_peek(&loader->parser);
     value->at = loader->parser.at;
     value->kind = fc_json_parser_value(&loader->parser, &value->text);

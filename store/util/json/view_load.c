@@ -87,9 +87,9 @@ static enum fc_err load_leniently(struct fc_arena *arena, struct fc_span text,
     return parser->err;
 }
 
-/* Runs fc_strict_check, unless the text exceeds the limits. Its size is estimated first, from
- * brackets and commas alone, because describing a syntax error takes a few hundred bytes for each
- * value. */
+/* Runs fc_strict_check, unless the text exceeds the limits on depth and values. Those are estimated
+ * first, from brackets and commas alone, because fc_strict_check needs a few hundred bytes of
+ * memory for each value when it describes a syntax error. */
 static enum fc_err check_strictly(struct fc_span text, struct fc_error *error)
 {
     size_t values = 1;

@@ -36,8 +36,9 @@ static inline bool fc_json_view_is_array(const struct fc_json_view *value)
     return value && value->kind == FC_JSON_ARRAY;
 }
 
-/* The text of an array or object in the `text` that `root` was loaded from. Empty if it is from
- * another text or was changed. */
+/* Returns the source text of the array or object `value`, as a part of the `text` that `root` was
+ * loaded from. The result is empty if `value` comes from another text, or was changed after
+ * loading. */
 struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_span text,
                                    const struct fc_json_view *value);
 
@@ -55,6 +56,7 @@ static inline const struct fc_json_view *fc_json_view_first(const struct fc_json
     return list && list->kind == FC_JSON_ARRAY ? list->first : list;
 }
 
+/* Returns the item of `list` that follows `item`, or NULL after the last. */
 static inline const struct fc_json_view *fc_json_view_after(const struct fc_json_view *list,
                                                             const struct fc_json_view *item)
 {

@@ -76,8 +76,8 @@ void fc_directory_finish(struct fc_directory *directory)
     *directory = (struct fc_directory){0};
 }
 
-/* Only directories are compared with `device`: on an overlay file system, files have that of their
- * layer. */
+/* Removes `path` recursively, and fails at a directory that is not on `device`. Other files are not
+ * compared, because on an overlay file system they report the device of their layer. */
 /* NOLINTNEXTLINE(misc-no-recursion): the length of a path bounds the depth */
 static enum fc_err remove_tree(const char *path, dev_t device)
 {

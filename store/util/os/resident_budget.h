@@ -22,8 +22,8 @@ void fc_resident_remove(const void *mapping);
 void fc_resident_budget_start(size_t bytes);
 void fc_resident_budget_stop(void);
 
-/* Whether there is a budget, and the job is large enough to have registered mappings.
- * Thread-safe. */
+/* Whether memory is tight: a budget is in force, and at least one mapping is registered, which
+ * happens only for large data. Thread-safe. */
 bool fc_resident_is_tight(void);
 
 /* Enforces the budget now and then. Call it for each item in loops that access mappings at random,
@@ -31,9 +31,10 @@ bool fc_resident_is_tight(void);
  * and does nothing without a budget. */
 void fc_resident_step(void);
 
-/* For large inputs that are read once, with or without a budget. When the range from `*from` to
- * `to` has grown to several megabytes, lets it leave the resident set and advances `*from`. The
- * content stays readable. */
+/* Releases the part of a large input that has been read, whether or not there is a budget. `*from`
+ * is the first byte not released yet, and `to` the reading position. Once they are several
+ * megabytes apart, the pages between them are paged out and `*from` advances. The content stays
+ * readable. */
 void fc_memory_page_out(const uint8_t **from, const uint8_t *to);
 
 #endif

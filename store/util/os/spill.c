@@ -37,8 +37,8 @@ static void add_to_budget(void *memory, size_t bytes)
         (void)madvise(memory, bytes, MADV_RANDOM);
 }
 
-/* Falls back to anonymous memory. The file's disk blocks are allocated at once, because a disk that
- * fills up later would kill the process. */
+/* Maps a new temporary file, or anonymous memory if that fails. The file's disk blocks are
+ * allocated at once, because a disk that fills up later would kill the process. */
 static void *map_temporary_file(size_t bytes)
 {
     void *memory = MAP_FAILED;
@@ -56,8 +56,8 @@ static void *map_temporary_file(size_t bytes)
 
 enum { HUGE_PAGE_BYTES = 2 * 1024 * 1024 };
 
-/* Anonymous memory in 2 MiB huge pages where available, and the remainder in small pages: with 4
- * KiB pages, page faults take a tenth of the time spent on a graph. */
+/* Maps anonymous memory, in 2 MiB huge pages where available and the remainder in small pages. With
+ * 4 KiB pages alone, page faults take a tenth of the time spent on an RDF graph. */
 static void *map_huge_pages(size_t bytes)
 {
     const size_t small_page = 4096;
@@ -110,6 +110,8 @@ void fc_spill_free(void *memory, size_t bytes)
 
 void fc_spill_rest(void *memory, size_t bytes)
 {
+    /* An allocation of this size is a shared mapping, so MADV_DONTNEED does not discard its
+     * content. */
     if (memory && bytes > FC_SPILL_BYTES)
         (void)madvise(memory, bytes, MADV_DONTNEED);
 }
@@ -121,6 +123,8 @@ static void *allocate_arena_block(size_t bytes)
 
 const struct fc_arena_source fc_spill_source = {allocate_arena_block, fc_spill_free, fc_spill_rest};
 
+/* `list` is the address of the pointer to the items. Returns the new capacity, or `cap` on
+ * failure. */
 static size_t grow_list(void *list, size_t item_bytes, size_t cap, size_t new_cap)
 {
     void *items;

@@ -27,7 +27,8 @@ void fc_spill_free(void *memory, size_t bytes);
  * touched again. */
 void fc_spill_rest(void *memory, size_t bytes);
 
-extern const struct fc_arena_source fc_spill_source; /* the same, as an arena's allocator */
+/* Lets an arena take its blocks from this allocator. */
+extern const struct fc_arena_source fc_spill_source;
 
 /* Reserves space for one more item of an array in spill memory, like fc_list_room
  * (store/util/list.h). Evaluates to false if memory runs out. */
