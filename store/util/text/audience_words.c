@@ -60,8 +60,9 @@ static bool fold_text(struct fc_span text, char out[FC_LISTED_NAME_BYTES])
     return fc_listed_name(fc_span(spaced, len), out);
 }
 
-/* The class of a whole phrase, or else those of its words. 0 if any word is unknown, so that
- * "Public transport" and "Age group" mean nothing here. */
+/* Returns the class of the whole text if the table has it, and otherwise the union of its words'
+ * classes. Returns 0 if any word is unknown, so that "Public transport" and "Age group" mean
+ * nothing here. */
 static unsigned classes_of(struct fc_span text)
 {
     char phrase[FC_LISTED_NAME_BYTES], word[FC_LISTED_NAME_BYTES];
@@ -80,8 +81,8 @@ static unsigned classes_of(struct fc_span text)
     return classes;
 }
 
-/* "Not public" means secret. A negation never makes anything public, because "no, internal" also
- * means secret. */
+/* Whether a text says "secret" or "not public". A negation never cancels SECRET, because "no,
+ * internal" also means secret. */
 static bool means_secret(unsigned classes)
 {
     const bool negated = (classes & NO) && !(classes & YES);

@@ -1,6 +1,6 @@
-/* Recognises text by which someone tries to say who may read an offer, such as a column
- * "Restricted" with "yes", in the EU's 24 languages. Such text restricts nothing, so callers refuse
- * to publish. */
+/* Recognises text by which someone tries to say who may read an offer, such as a spreadsheet column
+ * "Restricted" with the value "yes", in the EU's 24 languages. fedcat does not act on such text,
+ * and the offer would become public. So callers refuse to publish it. */
 #ifndef FC_STORE_UTIL_TEXT_AUDIENCE_WORDS_H
 #define FC_STORE_UTIL_TEXT_AUDIENCE_WORDS_H
 
@@ -17,8 +17,9 @@ enum fc_audience_label {
 
 enum fc_audience_label fc_audience_label_of(struct fc_span name);
 
-/* Whether a value may be asking for secrecy. Unless the label is vague or unrelated, this holds for
- * every value, even an empty one, that is not known to mean "public". */
+/* Whether a value under this label may be asking for secrecy. Under an unrelated label, none does.
+ * Under a vague label, only a value such as "confidential" does. Under any other label, every value
+ * does, even an empty one, unless it is known to mean "public". */
 bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value);
 
 /* Whether a text on its own is about the audience: "for", "public", "partners only". */

@@ -145,6 +145,7 @@ static const char *fold_name(enum name_form form, const char *name, char out[FC_
     return out + 1;
 }
 
+/* Writes a comma-separated list of names into the current row's open string. */
 static void read_names(struct table *table, char *rest)
 {
     if (table->names == NO_NAMES || table->rows == 0)
@@ -188,6 +189,8 @@ static void end_group(struct table *table)
         fail(table, "the row \"%s | %s\" is missing", table->key, next_member(table));
 }
 
+/* Checks a row of a @grouped table. A new key starts a group. The first group defines the members,
+ * and each later one must repeat them. */
 static void check_member(struct table *table, const char *key, const char *member)
 {
     if (strcmp(key, table->key) != 0) {

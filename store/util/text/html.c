@@ -125,6 +125,8 @@ static int32_t parse_numeric_reference(const char *digits, size_t len)
 static int32_t parse_reference(const char *text, size_t len, size_t *consumed)
 {
     char name[NAME_MAX_LEN + 1];
+    /* The longest form has "&#x" and ";" around its name or digits. The shortest, such as "&lt;",
+     * has its semicolon at offset 3. */
     size_t search_len = len < NAME_MAX_LEN + 4 ? len : NAME_MAX_LEN + 4;
     const char *end = memchr(text, ';', search_len);
     if (!end || end < text + 3)
@@ -168,8 +170,9 @@ struct source {
 
 enum { SCAN_BUDGET_PER_BYTE = 16 };
 
-/* As strstr, for a `word` of `len` bytes that begins with a space. Searching for its first letter
- * is faster. */
+/* Whether the list `names` contains `word`, which has a space at each end and is `len` bytes long
+ * with them. This equals strstr, but searching for the first letter is faster than for the
+ * space. */
 static bool contains_word(const char *names, const char *word, size_t len)
 {
     for (const char *at = strchr(names + 1, word[1]); at; at = strchr(at + 1, word[1]))
@@ -212,8 +215,8 @@ static enum effect effect_of(const char *name, size_t len)
 
 struct tag {
     enum effect effect;
-    bool closes;
-    size_t len;
+    bool closes; /* it is an end tag, such as </p> */
+    size_t len;  /* the bytes of input to skip */
 };
 
 static size_t skip_blanks(const struct source *in, size_t at)
@@ -302,6 +305,7 @@ static struct tag parse_tag(struct source *in, size_t start)
 
 /* -- text -------------------------------------------------------------------------------------- */
 
+/* The plain text. It overwrites the input, and never overtakes the reading position. */
 struct output {
     char *text;
     size_t len;
