@@ -2,7 +2,9 @@
 
 #include <string.h>
 
-/* A value is its field's byte and a NUL-terminated string. Returns the position after it. */
+/* A card is a sequence of values. Each is one byte for its field, followed by a NUL-terminated
+ * string. This writes one value at offset `at`, and returns the offset after it. If `out` is NULL,
+ * it only computes that offset. */
 static size_t pack_value(uint8_t *out, size_t at, enum fc_card_field field, const char *text)
 {
     if (!text)

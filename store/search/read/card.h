@@ -13,14 +13,17 @@ enum fc_card_field {
     FC_CARD_VALID_FROM,
     FC_CARD_VALID_UNTIL,
     FC_CARD_LIFECYCLE,
-    FC_CARD_PROOF,    /* how it is signed, if it is */
-    FC_CARD_UNSTATED, /* one for each role whose jurisdiction is not stated */
+    FC_CARD_PROOF, /* how it is signed, if it is */
+    /* The name of a role, such as "governing_law", for which the document states no jurisdiction. A
+     * card has one such value for each of those roles. */
+    FC_CARD_UNSTATED,
 };
 
 /* Writes a document's card, unless `out` is NULL, and returns its size in bytes. */
 size_t fc_card_pack(const struct fc_document *document, uint8_t *out);
 
-/* Copies the values that fit, and returns the size of the copy. */
+/* Copies a card to `out`, leaving out any value that does not fit in `capacity` bytes. Returns the
+ * size of the copy. */
 size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity);
 
 /* Returns the field's first value, or NULL. */

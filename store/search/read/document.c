@@ -70,7 +70,8 @@ enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *l
     return fc_entry_parse(&location->key_hash, row, entry);
 }
 
-/* Decompresses the entry's content. `plain` stays empty if it is missing or damaged. */
+/* Decompresses the entry's content into `plain`. If the content is missing or damaged, `plain` is
+ * left empty, and that is no error. */
 static enum fc_err read_content(struct fc_search_run *run, const struct fc_index_doc *location,
                                 const struct fc_entry *entry, struct fc_buf *plain)
 {
@@ -121,6 +122,8 @@ enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc, struct fc_ru
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
+/* Parses a document that fc_run_content has read. Calls `each`, unless it is NULL, for each text in
+ * it. */
 enum fc_err fc_run_text_read(const struct fc_run_text *text, struct fc_document *out,
                              void (*each)(void *ctx, const struct fc_document_text *text),
                              void *ctx)
@@ -151,6 +154,8 @@ static struct fc_hash cache_key(const struct fc_entry *entry, struct fc_span sup
     return fc_hasher_end(&hasher);
 }
 
+/* Sets `*cached` to the document's display fields, or to NULL if its content is missing. On a cache
+ * miss, it reads and parses the content, and adds the fields to the cache. */
 enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
                               const struct fc_index_doc *location, const struct fc_entry *entry,
                               struct fc_run_text *text, const struct fc_cached_hit **cached)
@@ -199,8 +204,9 @@ static enum fc_err load_display_fields(struct fc_search_run *run, uint32_t doc,
 
 /* -- its name ---------------------------------------------------------------------------------- */
 
-/* The length of a prefix that can be copied unchanged: complete words of printable ASCII, with
- * single spaces between them. */
+/* The fast path of make_one_line. Returns the length, at most `max`, of a prefix that can be copied
+ * unchanged. Such a prefix consists of complete words of printable ASCII, with single spaces
+ * between them. */
 static size_t clean_prefix_length(struct fc_span text, size_t max)
 {
     enum { PRINTABLE = 0x7f - ' ' }; /* the number of characters from ' ' to '~' */
@@ -248,8 +254,10 @@ static bool is_space_or_control(struct fc_span text, size_t at)
     return byte <= ' ' || byte == 0x7f || is_c1_control;
 }
 
-/* Makes one line without control characters, of at most `max` bytes. It is cut between words, so
- * that copied text can be searched for, or else between characters. */
+/* Copies `text` into the search result's memory as one line of at most `max` bytes. Each run of
+ * spaces and control characters becomes one space, and bidirectional controls are dropped. A long
+ * text is cut between words, so that a user can copy it into a query. Only if the first word is too
+ * long is it cut between characters. */
 static struct fc_span make_one_line(struct fc_search_run *run, struct fc_span text, size_t max)
 {
     uint8_t *out = fc_run_take(run, (text.len < max ? text.len : max) + 1);

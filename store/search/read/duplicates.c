@@ -17,8 +17,8 @@ struct candidate {
     uint32_t source_count;
     struct fc_span name, url; /* of its participant, as governors signed them */
     uint64_t admitted_ms;
-    uint32_t group; /* the lowest index in its group of duplicates */
-    bool is_named;  /* another participant's entry names its participant */
+    uint32_t group;         /* the lowest index in its group of duplicates */
+    bool is_named_by_other; /* another participant's entry names its participant */
 };
 
 /* -- reading ----------------------------------------------------------------------------------- */
@@ -56,6 +56,8 @@ static void read_participant(struct fc_search_run *run, struct candidate *candid
     candidate->duplicate.origin.member = candidate->name;
 }
 
+/* Fills in `candidate` for the document `doc`. `text` is scratch space. Sets `*has_content` to
+ * false if the node lacks the entry's content; the candidate is then incomplete. */
 static enum fc_err read_candidate(struct fc_search_run *run, uint32_t doc, struct fc_run_text *text,
                                   struct candidate *candidate, bool *has_content)
 {
@@ -64,6 +66,9 @@ static enum fc_err read_candidate(struct fc_search_run *run, uint32_t doc, struc
     struct fc_entry entry;
     const struct fc_cached_hit *cached = NULL;
     *candidate = (struct candidate){.duplicate.doc = doc};
+    /* A search can cover several replicas. Switch to the one that has the document, and to its
+     * numbering. The document's record names its generation, that is, the stored copy of its feed,
+     * which gives the participant. */
     run = fc_run_locate(run, &doc);
     enum fc_err err = fc_run_doc(run, doc, &location);
     if (err == FC_OK)
@@ -104,7 +109,9 @@ static bool is_same_dataset(const struct candidate *a, const struct candidate *b
            (!fc_hash_is_zero(&a->identity) && fc_hash_eq(&a->identity, &b->identity));
 }
 
-/* Whether `a` refers to the participant of `b`, and that is a different one. */
+/* Whether entry `a` names the participant of `b`. It does if it has `b` as a source, if its key,
+ * its publisher or one of its sources is a URL in that participant's domain, or if its publisher
+ * has that participant's name. Entries of the same participant never count. */
 static bool names_participant(const struct candidate *a, const struct candidate *b)
 {
     if (fc_hash_eq(&a->duplicate.origin.participant, &b->duplicate.origin.participant))
@@ -126,7 +133,7 @@ static void merge_groups(struct candidate *list, uint32_t count, uint32_t a, uin
             list[i].group = to;
 }
 
-/* Sets each candidate's `group` and `is_named`. */
+/* Sets each candidate's `group` and `is_named_by_other`. */
 static void put_in_groups(struct candidate *list, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
@@ -138,13 +145,13 @@ static void put_in_groups(struct candidate *list, uint32_t count)
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t k = 0; k < count; k++)
             if (list[i].group == list[k].group && names_participant(&list[k], &list[i]))
-                list[i].is_named = true;
+                list[i].is_named_by_other = true;
 }
 
 static int compare_preference(const struct candidate *a, const struct candidate *b)
 {
-    if (a->is_named != b->is_named)
-        return a->is_named ? -1 : 1;
+    if (a->is_named_by_other != b->is_named_by_other)
+        return a->is_named_by_other ? -1 : 1;
     if (a->admitted_ms != b->admitted_ms)
         return a->admitted_ms < b->admitted_ms ? -1 : 1;
     int order = fc_hash_cmp(&a->duplicate.origin.participant, &b->duplicate.origin.participant);

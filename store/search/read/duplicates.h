@@ -1,10 +1,14 @@
-/* Duplicate detection: entries that describe the same dataset, offered by several participants.
- * Duplicates have the same name, and also the same key, or the same identifier and publisher, or
- * one gives the other's URL as its source. The relation is transitive.
+/* Finds duplicates: entries that describe the same dataset, offered by several participants. Two
+ * entries are duplicates if they have the same name, and one of these holds:
+ * - they have the same key;
+ * - they have the same identifier and the same publisher;
+ * - one gives the other's key, a URL, as its source.
+ * The relation is transitive.
  *
- * The preferred entry is that of the participant whom the others name (as publisher, as source or
- * by a URL's domain), then that of the participant admitted first. An entry's claims about its own
- * participant are ignored, so that nobody can promote their own entry. */
+ * Of several duplicates, we prefer the likely original. That is an entry whose participant is named
+ * by another duplicate: as publisher, as source or by a URL's domain. Among equals, the participant
+ * that was admitted first wins. An entry's claims about its own participant are ignored, so that
+ * nobody can promote their own entry. */
 #ifndef FC_STORE_SEARCH_READ_DUPLICATES_H
 #define FC_STORE_SEARCH_READ_DUPLICATES_H
 
@@ -14,8 +18,8 @@
 enum { FC_DUPLICATES_MAX = FC_QUERY_OTHERS_MAX + 1 };
 
 struct fc_duplicate {
-    uint32_t doc;
-    struct fc_query_origin origin; /* owned by the result */
+    uint32_t doc;                  /* the entry's number in the search index */
+    struct fc_query_origin origin; /* its texts are owned by the search's result */
 };
 
 /* Lists all duplicates of `doc`, including itself, in order of preference. If it has none, `*count`

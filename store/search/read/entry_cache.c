@@ -16,7 +16,7 @@ struct slot {
 
 struct fc_entry_cache {
     struct slot slots[SLOTS];
-    struct fc_cache_claim claim;
+    struct fc_cache_claim claim; /* its share of the memory budget for caches */
 };
 
 struct fc_entry_cache *fc_entry_cache_create(struct fc_cache_budget *budget)
@@ -24,6 +24,7 @@ struct fc_entry_cache *fc_entry_cache_create(struct fc_cache_budget *budget)
     const struct fc_cache_claim claim = {.budget = budget};
     const size_t bytes = sizeof(struct fc_entry_cache);
     struct fc_entry_cache *cache =
+        /* The size is fixed, so `bytes` is both the amount wanted and this cache's own limit. */
         fc_cache_claim_fits(&claim, bytes, bytes) ? calloc(1, bytes) : NULL;
     if (cache) {
         cache->claim = claim;

@@ -13,14 +13,15 @@ struct fc_entry_cache;
 struct fc_entry_cache *fc_entry_cache_create(struct fc_cache_budget *budget);
 void fc_entry_cache_destroy(struct fc_entry_cache *cache); /* NULL is fine */
 
-/* Returns false if the document is not cached for this commit, whose number must not be 0.
- * `location` gets no name, and `entry` no media type or salt. The entry's key is borrowed until the
- * next insertion. */
+/* Looks up document `doc` as of the store's commit number `commit`, which must not be 0. Returns
+ * false on a miss. Not all members are cached: `location` gets no name, and `entry` gets no media
+ * type or salt. The entry's key is borrowed until the next insertion. */
 bool fc_entry_cache_find(const struct fc_entry_cache *cache, uint64_t commit, uint32_t doc,
                          struct fc_index_doc *location, struct fc_entry *entry);
 void fc_entry_cache_prefetch(const struct fc_entry_cache *cache, uint32_t doc);
 
-/* Inserts a copy of the entry, unless its key is too long. */
+/* Inserts a copy of the entry, unless its key is too long. `generation` identifies the stored copy
+ * of its feed. */
 void fc_entry_cache_keep(struct fc_entry_cache *cache, uint64_t commit, uint32_t doc,
                          uint32_t generation, const struct fc_entry *entry);
 

@@ -20,7 +20,8 @@ struct fc_search_counts {
     size_t unmerged_count, unmerged_cap;
 };
 
-/* Records a pending row's generation, if its document is visible. */
+/* Parses a pending row. If its document is visible to searches (fc_index_seen), appends the
+ * document's generation to `unmerged`. */
 static enum fc_err add_unmerged(struct fc_search_counts *counts, struct fc_span row)
 {
     struct fc_index_generation generation;
@@ -36,6 +37,7 @@ static enum fc_err add_unmerged(struct fc_search_counts *counts, struct fc_span 
     return FC_OK;
 }
 
+/* Fills in `merged` and `unmerged`. */
 static enum fc_err read_visible(struct fc_search_counts *counts)
 {
     static const uint8_t seen[2] = {FC_INDEX_SET, FC_SET_SEEN}, pending = FC_INDEX_PENDING;
@@ -101,6 +103,8 @@ enum fc_err fc_search_counts_of(const struct fc_search_counts *counts,
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
 
+    /* The FC_INDEX_MERGED rows of the feed's generation list its merged documents, visible or
+     * not. */
     struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, feed.generation);
     struct fc_docs *feed_docs = fc_docs_create();
     if (!feed_docs)

@@ -1,5 +1,7 @@
-/* How many entries a search can find, in all and per feed. A head's own count also includes parts,
- * the carriers of the rules, restricted offers, groups and reading keys. */
+/* Counts the entries that a search can find, in total and for each feed. The count in a feed's head
+ * can be higher, because it includes entries that searches do not list: the parts of large
+ * datasets, the entries that carry the federation's rules, restricted offers, groups and reading
+ * keys. */
 #ifndef FC_STORE_SEARCH_READ_ENTRY_COUNTS_H
 #define FC_STORE_SEARCH_READ_ENTRY_COUNTS_H
 

@@ -17,8 +17,9 @@
 #include "store/util/quick_hash.h"
 
 enum {
-    FEW_HITS = 256,                /* in a chunk: up to here the stored columns are as fast */
-    FULL_BYTES = 24 * 1024 * 1024, /* from here on, nothing more is loaded */
+    /* With up to this many hits in a chunk, counting from the store is just as fast. */
+    FEW_HITS = 256,
+    FULL_BYTES = 24 * 1024 * 1024, /* at this size, the cache loads nothing more */
     BATCH_DOCS = 2048,
 };
 
@@ -34,18 +35,18 @@ struct column {
     uint16_t *codes; /* for each document; NULL while all have code 0 */
     struct value_list *entries;
     size_t count, cap;
-    struct fc_buf lists;        /* four bytes per number, as stored */
+    struct fc_buf lists;        /* the bytes of all lists, four for each value number */
     struct fc_hash_table table; /* maps the hash of a list to its code */
 };
 
 struct chunk {
     uint32_t number;
-    struct fc_docs *loaded; /* some may have been deleted since */
+    struct fc_docs *loaded; /* the cached documents, including any deleted since */
     struct column columns[FC_FACETS_INDEXED];
 };
 
 struct fc_facet_cache {
-    uint64_t epoch; /* of the index */
+    uint64_t epoch; /* identifies the index whose document numbers are used */
     struct chunk *chunks;
     size_t count, cap;
     struct fc_cache_claim claim;
@@ -129,7 +130,8 @@ static enum fc_err intern_list(struct column *column, struct fc_span list, uint1
     return fc_buf_check(&column->lists);
 }
 
-/* Loads one facet of `docs`, which are all in the page `row`. */
+/* Loads one facet of `docs`. The index stores the facets of FC_FACET_COLUMNS_DOCS consecutive
+ * documents in one row, called a page. All of `docs` must be in the page `row`. */
 static enum fc_err load_column(struct column *column, unsigned facet, struct fc_span row,
                                const uint32_t *docs, size_t count)
 {
@@ -159,6 +161,8 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
     return FC_OK;
 }
 
+/* Loads the facets of `docs`, which are all in one page. The state is left out, because it can
+ * change. */
 static enum fc_err load_page(struct fc_search_run *run, struct chunk *chunk, const uint32_t *docs,
                              size_t count)
 {
@@ -188,6 +192,7 @@ static enum fc_err load_chunk(struct fc_search_run *run, struct chunk *chunk)
 
     enum fc_err err = FC_OK;
     while (err == FC_OK) {
+        /* List the next unloaded documents, in ascending order. */
         size_t count = fc_docs_up(unloaded, from, docs, FC_FACET_COLUMNS_DOCS);
         /* Keep only those in this chunk, and in the same page as the first. */
         while (count > 0 &&
@@ -314,6 +319,8 @@ static enum fc_err report_counts(const struct counting *counting, unsigned facet
     return err;
 }
 
+/* Counts the `hits` documents of `docs` that are in the chunk, all of which must be loaded. If they
+ * are the majority, it is cheaper to count the other documents and subtract. */
 static enum fc_err count_chunk(const struct chunk *chunk, const struct fc_docs *docs, uint32_t hits,
                                const struct fc_facet_counter *counter)
 {

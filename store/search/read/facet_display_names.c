@@ -27,7 +27,8 @@ struct votes {
     uint32_t count;
 };
 
-/* Adds the document's text that folds to `value`, or its IRI whose last segment does. */
+/* `texts` are one document's labels or themes. Finds the first that the index would store as
+ * `value`, and adds it to the votes. For an IRI, the index uses only the last segment. */
 static void add_vote(enum fc_facet facet, struct fc_span value, char *const *texts, uint32_t count,
                      struct votes *votes)
 {
@@ -97,8 +98,9 @@ static enum fc_err sample_documents(struct fc_search_run *run, enum fc_facet fac
     if (!docs)
         return FC_E_NOMEM;
 
-    /* Find the visible (`seen`) documents that have the value. For a provider, these are the ones
-     * that also give its name. */
+    /* Find the documents that have the value, by looking up its term in the index (fc_run_item).
+     * For a provider, use the special term of the documents that give both its IRI and a name. Then
+     * keep only those that are visible to this search (`seen`). */
     enum fc_err err;
     if (is_provider) {
         const struct fc_filter_item named =
@@ -110,7 +112,8 @@ static enum fc_err sample_documents(struct fc_search_run *run, enum fc_facet fac
     fc_docs_and(docs, run->seen);
 
     /* A provider is named by its oldest document, so that later ones cannot rename it. Other values
-     * are sampled from the newest. */
+     * are sampled from the newest documents. Documents are numbered in order of arrival; fc_docs_up
+     * lists the lowest numbers of a set, and fc_docs_down the highest. */
     size_t count;
     if (is_provider)
         count = fc_docs_up(docs, 0, list, 1);

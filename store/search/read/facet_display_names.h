@@ -1,5 +1,7 @@
-/* Display forms of label and theme facet values. The index folds them, so that "ISO/IEC 27001" and
- * "Iso/iec 27001" are one value; results show the most common spelling. */
+/* Finds the text to show for a value of the label, theme or provider facet. The index folds the
+ * case of labels and themes, so that "ISO/IEC 27001" and "Iso/iec 27001" are one value. Results
+ * show the spelling that is most common in the documents. For a provider's IRI, they show its
+ * name. */
 #ifndef FC_STORE_SEARCH_READ_FACET_DISPLAY_NAMES_H
 #define FC_STORE_SEARCH_READ_FACET_DISPLAY_NAMES_H
 
@@ -8,9 +10,10 @@
 /* The parameters of the cache `spellings` in struct fc_query_memory. */
 extern const struct fc_cache_kind fc_spelling_cache;
 
-/* Finds the display form of a label, a theme or a provider's IRI. `*name` is owned by the result,
- * or is `value` itself. It is sampled from a few documents and cached for the next thousand
- * commits. It is an IRI if those documents give the label or theme only as an IRI. */
+/* Sets `*name` to the display form of `value`, which is a label, a theme or a provider's IRI as the
+ * index has it. The form is taken from a few documents that have the value, and is cached for the
+ * next thousand commits. If those documents give the label or theme only as an IRI, the form is
+ * that IRI. `*name` is owned by the search's result, or is `value` itself if no form was found. */
 FC_MUST_USE enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet,
                                        struct fc_span value, struct fc_span *name);
 
