@@ -1,6 +1,7 @@
-/* Counts of one facet's values. Values from the facet columns are distinct, so they are simply
- * appended first. A hash table, which is filled on demand, finds values when more are added
- * later. */
+/* A tally counts how many hits have each value of one facet, such as each licence. Most values come
+ * from the index's facet columns, are known to be distinct, and are simply appended. Values that
+ * are added later may already be in the tally. They are looked up in a hash table, which is filled
+ * only when it is needed. */
 #ifndef FC_STORE_SEARCH_READ_FACET_TALLY_H
 #define FC_STORE_SEARCH_READ_FACET_TALLY_H
 
@@ -10,9 +11,16 @@
 /* A value and its count. `number` and `text` together identify it. */
 struct fc_counted {
     uint64_t count;
-    uint32_t number;    /* of a provider or a generation; else 0, once its text is known */
-    uint32_t rank : 28; /* breaks ties once a text has replaced such a number */
-    uint32_t part : 4;  /* the first part of the search that has the value */
+    /* A provider or a participant is first counted under a number: the provider's number in the
+     * index, or the generation of the participant's feed. This is set to 0 once `text` has been
+     * looked up. */
+    uint32_t number;
+    /* When `text` replaces `number`, this keeps the order that the numbers had. It decides between
+     * values with equal counts. */
+    uint32_t rank : 28;
+    /* A search has one "part" for each replica that it covers. This is the index of the first part
+     * that has the value. */
+    uint32_t part : 4;
     struct fc_span text;
 };
 
@@ -35,7 +43,8 @@ FC_MUST_USE enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_cou
 /* Like fc_tally_add, for a value that has only a text. A count of 0 adds nothing. */
 FC_MUST_USE enum fc_err fc_tally_text(struct fc_tally *tally, struct fc_span text, uint64_t count);
 
-/* Moves the `max` most frequent values to the front, in order. Nothing can be added afterwards. */
+/* Moves the `max` most frequent values to the front of `list`, the most frequent first. Nothing can
+ * be added afterwards. */
 void fc_tally_select(struct fc_tally *tally, uint32_t max);
 void fc_tally_finish(struct fc_tally *tally);
 

@@ -1,6 +1,9 @@
-/* Hit cache: the display fields of recently found documents. The same hits recur, and reading one
- * costs more than finding it. The key is the content's commitment or, for an assembled entry, a
- * hash that also covers the linked entries. */
+/* Hit cache: the fields that a list of results shows, for recently found documents. The same hits
+ * recur, and parsing one costs more than finding it.
+ *
+ * The key is the entry's commitment, the hash that identifies its content. An entry may also take
+ * statements from entries that it links to, such as its provider's; these are its "supplement". The
+ * key is then a hash that covers the linked entries too. */
 #ifndef FC_STORE_SEARCH_READ_HIT_CACHE_H
 #define FC_STORE_SEARCH_READ_HIT_CACHE_H
 
@@ -13,9 +16,10 @@ enum {
     FC_CACHED_HIT_BYTES_MAX = 32 * 1024, /* a larger document is read each time */
 };
 
+/* One of a document's searchable texts. */
 struct fc_cached_text {
-    enum fc_document_tier tier;
-    int language;                         /* as in fc_stem */
+    enum fc_document_tier tier;           /* its field: name, keyword, and so on */
+    int language;                         /* the stemmer's number for its language */
     char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* the language tag as written; may be empty */
     struct fc_span text;
 };
@@ -28,11 +32,14 @@ struct fc_cached_hit {
     uint64_t valid_until_ms;              /* 0 if not specified */
     const struct fc_cached_text *texts;
     uint32_t text_count;
-    /* Its names in all languages, and the facts shown in results. */
+    /* Single values of the document, each with its field: its names in all languages, and the other
+     * values that results show. */
     const struct fc_document_fact *facts;
     uint32_t fact_count;
-    bool name_is_linked, country_is_linked; /* as in its description */
-    struct fc_span card;                    /* see store/search/read/card.h */
+    /* Whether `provider_name` and `country` come from the provider's own entry, and not from this
+     * document. */
+    bool name_is_linked, country_is_linked;
+    struct fc_span card; /* its dates, licences and formats, packed (card.h) */
 };
 
 struct fc_hit_cache;
@@ -46,7 +53,8 @@ const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *key);
 void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *key);
 
-/* Parses and caches a document; an unreadable one gives empty fields. Fails with FC_E_NOMEM. */
+/* Parses the uncompressed document `plain` with its supplement, caches the fields under `key`, and
+ * points `*cached` at them. An unreadable document gives empty fields. Fails with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
                                           struct fc_span plain, struct fc_span supplement,
                                           const struct fc_cached_hit **cached);

@@ -1,7 +1,8 @@
 #include "store/search/read/joint_search.h"
 
-/* Renumbers one view's documents: adds those of `docs` in the range that starts at `from` to `out`,
- * in the range that starts at `to`. Dense chunks are copied as bitmaps, and others as lists. */
+/* Renumbers one view's documents. Takes those of `docs` in the range of numbers that starts at
+ * `from`, shifts them so that the range starts at `to`, and adds them to `out`. It works on one
+ * chunk of 65,536 numbers at a time. */
 static enum fc_err add_shifted(const struct fc_docs *docs, uint32_t from, uint32_t to,
                                struct fc_docs *out)
 {
@@ -13,11 +14,13 @@ static enum fc_err add_shifted(const struct fc_docs *docs, uint32_t from, uint32
          chunk = fc_docs_chunk(docs, chunk + 1)) {
         size_t count = (size_t)fc_docs_count_chunk(docs, chunk);
         if (count > FEW) {
+            /* Expand a dense chunk into a plain bitmap, and add that to `out` as another chunk. */
             struct fc_docs_bits bits;
             fc_docs_open(docs, chunk, &bits);
             err = fc_docs_take(out, chunk - first + (to >> FC_DOCS_CHUNK_BITS), &bits);
             continue;
         }
+        /* For a sparse chunk, list the numbers and shift each. */
         uint32_t list[FEW];
         count = fc_docs_up(docs, chunk << FC_DOCS_CHUNK_BITS, list, count);
         for (size_t i = 0; i < count; i++)
@@ -91,6 +94,7 @@ enum fc_err fc_part_share_found(struct fc_search_run *part)
 enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find, const void *ctx,
                           struct fc_docs *docs)
 {
+    /* The first part's numbers need no shifting, so it adds to `docs` directly. */
     enum fc_err err = find(run->parts[0], ctx, docs);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
         struct fc_docs *part_docs = fc_docs_create();

@@ -15,7 +15,8 @@
 #include "store/search/read/search_run.h"
 
 #define FC_PART_PUBLIC_DOCS 0x80000000u /* the views' numbers start here */
-#define FC_PART_VIEW_DOCS   (FC_PART_PUBLIC_DOCS / FC_QUERY_VIEWS_MAX)
+/* The size of each view's range of document numbers. */
+#define FC_PART_VIEW_DOCS (FC_PART_PUBLIC_DOCS / FC_QUERY_VIEWS_MAX)
 
 static inline bool fc_run_is_joint(const struct fc_search_run *run)
 {
@@ -34,7 +35,8 @@ static inline uint32_t fc_part_joint_doc(const struct fc_search_run *part, uint3
     return part->view == 0 ? doc : FC_PART_PUBLIC_DOCS + (part->view - 1) * FC_PART_VIEW_DOCS + doc;
 }
 
-/* The index in run->parts for a document; out of range only for a forged cursor. */
+/* Returns the index in run->parts of the part that holds a document. The result is out of range
+ * only if `doc` comes from a paging cursor that a client forged. */
 static inline uint32_t fc_run_part_of(const struct fc_search_run *run, uint32_t doc)
 {
     bool is_view = fc_run_is_joint(run) && doc >= FC_PART_PUBLIC_DOCS;
@@ -49,8 +51,9 @@ static inline struct fc_search_run *fc_run_locate(const struct fc_search_run *ru
     return run->parts[part_index];
 }
 
-/* Adds a part's documents to a joint set, in joint numbers, except those that an earlier view has
- * too. `*joint` is created if it is NULL and `part_docs` is not. */
+/* Converts `part_docs` from the part's numbers to joint numbers, and adds them to `*joint`. An
+ * offer that an earlier view also has is left out, so that it is found only once. Does nothing if
+ * `part_docs` is NULL. Otherwise it creates `*joint` if that is NULL. */
 FC_MUST_USE enum fc_err fc_part_lift(const struct fc_search_run *part,
                                      const struct fc_docs *part_docs, struct fc_docs **joint);
 
@@ -59,7 +62,8 @@ FC_MUST_USE enum fc_err fc_part_lift_all(const struct fc_search_run *part,
                                          struct fc_docs **part_docs, struct fc_docs **joint,
                                          size_t count);
 
-/* Sets part->found to its share of the joint run's matches. */
+/* Sets part->found to those of the joint run's matches that belong to this part, in the part's own
+ * numbers. */
 FC_MUST_USE enum fc_err fc_part_share_found(struct fc_search_run *part);
 
 /* Adds a part's matches to `docs`, in the part's own numbers. */
@@ -70,7 +74,8 @@ typedef enum fc_err fc_part_finder(struct fc_search_run *part, const void *ctx,
 FC_MUST_USE enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find,
                                       const void *ctx, struct fc_docs *docs);
 
-/* Whether any part has pending rows. */
+/* Whether any part has pending documents: new ones that are not yet merged into the index's main
+ * rows. */
 bool fc_run_has_pending(const struct fc_search_run *run);
 
 #endif

@@ -24,7 +24,8 @@ enum { VERSION_OFFSET = 4, KEY_HASH_OFFSET = 12 };
 
 struct fc_key_feed {
     uint64_t hashes_commit, versions_commit; /* the commits for which each column is complete */
-    fc_version head; /* the cached versions reflect changes of status up to this one */
+    /* The feed's version when the entries' versions were last cached, or 0 if they are not. */
+    fc_version head;
 };
 
 /* The feed that is being cached, and its visible documents in ascending order. */
@@ -98,7 +99,8 @@ static enum fc_err add_chunk(struct fc_key_columns *columns, uint32_t chunk)
     return FC_OK;
 }
 
-/* Fills in filling->docs, and allocates their chunks. */
+/* Fills in filling->docs with the feed's documents that are visible (in `run->seen`), and allocates
+ * their chunks. */
 static enum fc_err list_docs(struct filling *filling)
 {
     struct fc_docs *feed_docs = fc_docs_create();
@@ -122,6 +124,8 @@ static enum fc_err list_docs(struct filling *filling)
     return err;
 }
 
+/* Reads the short hashes that are not cached yet. One index row, a "page", holds the records of
+ * FC_DOC_PAGE consecutive documents, so it is fetched once for all of them. */
 static enum fc_err read_hashes(const struct filling *filling)
 {
     struct fc_span row = {0};
@@ -145,7 +149,9 @@ static enum fc_err read_hashes(const struct filling *filling)
     return FC_OK;
 }
 
-/* Starts a scan of the feed's entries by version. `key` must outlive the scan. */
+/* Starts a scan of the feed's entries in order of version, beginning at `from`. The scan stays
+ * within the keys that share the first VERSION_OFFSET bytes, which are the generation. `key` must
+ * outlive the scan. */
 static struct fc_kv_scan scan_versions(const struct filling *filling, fc_version from,
                                        struct fc_version_key *key)
 {
@@ -233,9 +239,11 @@ static bool join_batch(const struct filling *filling, struct slot *slots, size_t
     return row_count == BATCH;
 }
 
-/* Reads all versions with a hash join of the feed's FC_TABLE_BYVER rows and its documents, on their
- * short key hashes. Within a version the rows are in order of hash, and so is the table. A
- * collision may leave a document without a version. */
+/* Reads all versions with a hash join. It first builds a table from short hash to document. It then
+ * scans the feed's FC_TABLE_BYVER rows, and gives each row's version to the document with the same
+ * short hash. Within one version the rows are in order of hash, and so is the table, which makes
+ * the accesses sequential. After a collision, a document's version may be left 0 or AMBIGUOUS;
+ * look_up_versions resolves those. */
 static enum fc_err join_versions(const struct filling *filling)
 {
     size_t slot_count = 2 * filling->count;
@@ -291,7 +299,8 @@ static enum fc_err look_up_versions(const struct filling *filling, size_t lookup
     return FC_OK;
 }
 
-/* Updates the versions one by one if few have changed, and otherwise reads them all again. */
+/* Updates the versions one by one if the feed was cached before and few have changed. FC_E_BOUND
+ * from that attempt means too many changes, and all versions are then read again. */
 static enum fc_err read_versions(const struct filling *filling, fc_version cached_head,
                                  fc_version head, uint32_t lookups_max)
 {

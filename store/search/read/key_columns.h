@@ -1,12 +1,14 @@
-/* Cache of each document's sort keys for store/search/read/key_order.h: its version and the start
- * of its key hash. It is filled on demand, at 12 bytes per document and reader. After a commit only
- * added documents and changed entries are read. */
+/* A cache of the values by which key_order.h sorts documents: each entry's version, and the first
+ * four bytes of its key hash. Each thread's handle on the replica (a "reader") has its own cache,
+ * which is filled on demand and takes 12 bytes per document. After a commit, only added documents
+ * and changed entries are read. */
 #ifndef FC_STORE_SEARCH_READ_KEY_COLUMNS_H
 #define FC_STORE_SEARCH_READ_KEY_COLUMNS_H
 
 #include "store/search/read/search_run.h"
 
-/* Indexed by a document's position in its chunk. An element is 0 until it has been read. */
+/* The values for one chunk, a range of 65,536 document numbers. The arrays are indexed by a
+ * document's position in the chunk. An element is 0 until it has been read. */
 struct fc_key_chunk {
     uint32_t hashes[FC_DOCS_CHUNK];
     fc_version versions[FC_DOCS_CHUNK];
@@ -17,20 +19,24 @@ struct fc_key_chunk {
 struct fc_key_columns {
     struct fc_key_chunk **chunks; /* an element is NULL if none of its documents is cached */
     size_t chunk_count;
-    struct fc_key_feed *feeds; /* by generation */
+    /* How current each feed's values are. Indexed by generation, the number of a feed's stored
+     * copy. */
+    struct fc_key_feed *feeds;
     size_t feed_count;
-    struct fc_cache_claim claim; /* of the chunks */
+    struct fc_cache_claim claim; /* the chunks' share of the memory budget */
     uint64_t reads;              /* of documents and rows so far, for tests */
 };
 
 void fc_key_columns_finish(struct fc_key_columns *columns); /* leaves it empty */
 
-/* Frees the chunks that have no visible document left. */
+/* Frees the chunks that have none of the documents in `seen`, the set of those visible to
+ * searches. */
 void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *seen);
 
-/* Caches the hashes, and optionally the versions, of the visible documents of a feed whose current
- * version is `head`. Up to `lookups_max` versions are looked up one by one; more are read in one
- * pass over the feed. Returns the store's errors, or FC_E_NOMEM. */
+/* Caches the hashes of one feed's visible documents, and also their versions if `with_versions` is
+ * set. `generation` identifies the feed, and `head` is its current version. Up to `lookups_max`
+ * versions are looked up one by one; more are read in one pass over the feed. Returns the store's
+ * errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_columns_fill(struct fc_key_columns *columns,
                                             struct fc_search_run *run, uint32_t generation,
                                             fc_version head, bool with_versions,

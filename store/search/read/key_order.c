@@ -29,6 +29,8 @@ enum {
 
 /* -- walking the store ------------------------------------------------------------------------- */
 
+/* The state of one request. A walk goes through the rows of ranges, and collects in `found` the
+ * documents that are in the set `ranges.docs`. */
 struct walk {
     struct fc_key_ranges ranges;
     bool backward;
@@ -47,7 +49,8 @@ static int compare_positions(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct fc_key_position));
 }
 
-/* Ends the range `walk->next` at version `last`, appends it, and starts the following one. */
+/* Ends the range `walk->next` at version `last`, gives it the time `time_ms`, and appends it.
+ * `walk->next` then starts at the following version. An empty range is skipped. */
 static enum fc_err add_range(void *ctx, fc_version last, uint64_t time_ms)
 {
     struct walk *walk = ctx;
@@ -62,6 +65,8 @@ static enum fc_err add_range(void *ctx, fc_version last, uint64_t time_ms)
     return FC_OK;
 }
 
+/* Called for each arrival of a feed, oldest first. `last` is the version of the head that
+ * arrived. */
 static enum fc_err add_arrival_range(void *ctx, fc_version last, const struct fc_news *step)
 {
     const struct walk *walk = ctx;
@@ -97,6 +102,8 @@ static enum fc_err add_feed_ranges(void *ctx, const struct fc_replica_row *row)
     return add_range(walk, UINT64_MAX, walk->by_arrival ? UINT64_MAX : feed->accepted_ms);
 }
 
+/* Returns the store's key for a position: in FC_TABLE_BYVER for the order by time, and otherwise in
+ * the index. */
 static struct fc_index_key store_key_at(const struct walk *walk, uint32_t generation,
                                         const struct fc_key_position *position)
 {
@@ -144,6 +151,8 @@ static enum fc_err visit_row(struct walk *walk, uint32_t generation, struct fc_s
     return FC_OK;
 }
 
+/* Visits a range's rows in the walk's direction, until enough documents are found. The cursor
+ * cannot step backwards, so each step back is a new seek. */
 static enum fc_err walk_range(struct walk *walk, const struct fc_key_range *range)
 {
     const struct fc_index_key first = store_key_at(walk, range->generation, &range->first);
@@ -193,7 +202,9 @@ enum fc_err fc_key_order_time(struct fc_replica *replica, const struct fc_hash *
     enum fc_err err = fc_replica_news_arrival(replica, participant, version, &news);
     *time_ms = news.accepted_ms;
     if (err == FC_E_MISSING) {
-        /* The feed's latest time may be too late, which is safe for harvesters. */
+        /* No arrival is known for this version, so use the time of the feed's latest head. That may
+         * be too late, which is safe: a harvester may fetch the entry again, but does not miss
+         * it. */
         err = fc_replica_feed(replica, participant, &feed);
         *time_ms = err == FC_OK ? feed.accepted_ms : 0;
     }
@@ -247,8 +258,8 @@ static void write_document(const struct fc_key_position *position, uint32_t doc,
     memcpy(out->key_hash.b, position->key_hash, sizeof out->key_hash);
 }
 
-/* Reads and sorts all of `docs`, and writes the `walk->wanted` that follow the first
- * `walk->skip`. */
+/* Reads the positions of all `docs` and sorts them in ascending order. Skips `walk->skip` of them,
+ * and writes the next `walk->wanted` to `page`, reversed if `descending` is set. */
 static enum fc_err sort_page(const struct walk *walk, const struct fc_docs *docs, bool descending,
                              struct fc_query_document *page)
 {
@@ -318,7 +329,9 @@ static enum fc_err walk_to_page(struct walk *walk, const struct fc_key_range *so
     return err;
 }
 
-/* Finds the page, which has `below` documents before it in ascending order, from cached keys. */
+/* Finds the page from cached sort keys. `below` documents precede it in ascending order. The cached
+ * keys are truncated and may tie, so they only yield a few candidates, which are then sorted by
+ * their full positions. */
 static enum fc_err select_page(struct walk *walk, uint64_t below, bool descending,
                                struct fc_query_document *page)
 {
@@ -379,11 +392,11 @@ static bool is_narrowed(const struct fc_key_range *range)
     return fc_get_be64(range->first.key_hash) > 0 || fc_get_be64(range->last.key_hash) < UINT64_MAX;
 }
 
-/* Adds the documents of the ranges that the filter keeps. A feed's oldest range holds most of its
- * entries, and walking it is avoided where possible:
- * - If it is kept in full, the whole feed is added. The ranges that are not kept are walked, and
- *   their documents removed.
- * - Otherwise the kept ranges are walked, and their documents added.
+/* Fills `kept` with the documents of the ranges that the filter keeps. A feed's oldest range holds
+ * most of its entries, so walking it is avoided where possible:
+ * - If the oldest range is kept in full, the whole feed is added at once. The ranges that are not
+ *   kept are walked, and their documents are removed again.
+ * - Otherwise the kept ranges are walked, and their documents are added.
  * Returns FC_E_BOUND if the walk is too long. */
 static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
 {
@@ -396,10 +409,13 @@ static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
             if (feed_added)
                 err = fc_run_generation(walk->ranges.run, range->generation, kept);
         }
+        /* Walk the exceptions: a dropped range of a feed that was added, or a kept range of one
+         * that was not. */
         if (range->kept != feed_added)
             err = walk_range(walk, range);
     }
 
+    /* The walk found only exceptions, so each one's membership is inverted. */
     for (size_t i = 0; err == FC_OK && i < walk->found_count; i++)
         if (fc_docs_has(kept, walk->found[i]))
             fc_docs_remove(kept, walk->found[i]);
@@ -408,7 +424,8 @@ static enum fc_err walk_kept(struct walk *walk, struct fc_docs *kept)
     return err;
 }
 
-/* Narrows `docs` to the kept ranges, unless `err` is an error. Frees the walk. */
+/* Narrows `docs` to the ranges that are marked `kept`, and frees the walk. `err` is the caller's
+ * result so far; if it is an error, it is returned without any walking. */
 static enum fc_err apply_kept_ranges(struct walk *walk, struct fc_docs *docs, enum fc_err err)
 {
     struct fc_docs *kept = fc_docs_create();

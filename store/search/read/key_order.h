@@ -1,9 +1,13 @@
-/* Pages and ranges of a set of documents, in the two orders that the store's keys have: by
- * participant and key hash, and by the time when this node received an entry's last change
+/* Pages and filters a set of documents (indexed entries) in one of two orders:
+ * - by key: by participant, then by the hash of the entry's key;
+ * - by time: by when this node received the entry's last change, then by participant, version and
+ *   key hash.
+ *
+ * An "arrival" is this node's receipt of a feed's head. Arrivals are numbered consecutively
  * (store/core/replica/news.h).
  *
- * `matches` is any open set of matches; it provides access to the index. All functions return the
- * store's errors, or FC_E_NOMEM. */
+ * Unless a function says otherwise, `matches` only provides access to the index, and `docs` is the
+ * set to work on. All functions return the store's errors, or FC_E_NOMEM. */
 #ifndef FC_STORE_SEARCH_READ_KEY_ORDER_H
 #define FC_STORE_SEARCH_READ_KEY_ORDER_H
 
@@ -11,19 +15,22 @@
 #include "store/index/postings/docs.h"
 #include "store/search/read/matches.h"
 
-/* The value for `few`, except in tests. Up to this many documents are simply read and sorted. It
- * also limits how far the store is walked before cached sort keys are used instead
- * (store/search/read/key_columns.h). */
+/* The value to pass as `few`; only tests use another. A set of up to `few` documents is simply read
+ * and sorted. `few` also limits how many of the store's rows are scanned before cached sort keys
+ * (key_columns.h) are used instead. */
 enum { FC_KEY_ORDER_FEW = 4096 };
 
 struct fc_key_order {
-    bool by_time; /* then by participant, version and key hash */
+    bool by_time; /* if false, the order is by key */
     bool descending;
-    uint32_t few;
-    bool by_arrival; /* with `by_time`: by the arrival's index, as fc_replica_news lists them */
+    uint32_t few; /* see FC_KEY_ORDER_FEW */
+    /* With `by_time`: use the arrival's number instead of its time. That gives the order of
+     * fc_replica_news. */
+    bool by_arrival;
 };
 
-/* Writes to `page` the `count` documents of `docs` from rank `start` on, which must exist. */
+/* Sorts `docs`, skips the first `start`, and writes the next `count` to `page`. The set must have
+ * at least `start + count` documents. */
 FC_MUST_USE enum fc_err fc_key_order_page(const struct fc_query_matches *matches,
                                           const struct fc_docs *docs, struct fc_key_order order,
                                           uint64_t start, size_t count,
@@ -34,12 +41,13 @@ FC_MUST_USE enum fc_err fc_key_order_keep_times(const struct fc_query_matches *m
                                                 int64_t low_ms, int64_t high_ms, uint32_t few,
                                                 struct fc_docs *docs);
 
-/* The same for a copy of the open matches, which the caller destroys, also on error. */
+/* Sets `*docs` to a new set with those of `matches` that were received from `low_ms` to `high_ms`.
+ * The caller destroys it, also on error. */
 FC_MUST_USE enum fc_err fc_key_order_matches_within(const struct fc_query_matches *matches,
                                                     int64_t low_ms, int64_t high_ms,
                                                     struct fc_docs **docs);
 
-/* Narrows `docs` to those that fc_replica_news lists after a mark. */
+/* Narrows `docs` to those that follow the position `after` in the order by arrival. */
 FC_MUST_USE enum fc_err fc_key_order_keep_after(const struct fc_query_matches *matches,
                                                 const struct fc_news_mark *after, uint32_t few,
                                                 struct fc_docs *docs);
@@ -48,7 +56,7 @@ struct fc_short_key { /* the first bytes of an entry's participant and key hash 
     uint8_t participant[6], key_hash[8];
 };
 
-/* Narrows `docs` to those from `low` to `high`, both included. */
+/* Narrows `docs` to those from `low` to `high` in the order by key, both included. */
 FC_MUST_USE enum fc_err fc_key_order_keep_keys(const struct fc_query_matches *matches,
                                                struct fc_short_key low, struct fc_short_key high,
                                                uint32_t few, struct fc_docs *docs);

@@ -41,7 +41,8 @@ struct pass {
     void *ctx;
 };
 
-/* Finds a version's range among those from `low` to `high`, which belong to one feed. */
+/* Returns the index of the range that contains `version`. The ranges from index `low` to `high`
+ * belong to one feed. The oldest is tried first, and then a binary search. */
 static uint32_t find_range(const struct fc_key_range *list, size_t low, size_t high,
                            fc_version version)
 {
@@ -138,6 +139,7 @@ static enum fc_err collect_window(void *ctx, const struct sort_key *keys, size_t
     return FC_OK;
 }
 
+/* Collects the keys within the window's bounds, from every `stride`th document, and sorts them. */
 static enum fc_err fill_window(struct pass *pass, size_t stride, struct window *window)
 {
     enum fc_err err = run_pass(pass, stride, collect_window, window);
@@ -160,6 +162,10 @@ static void add_page_docs(const struct window *window, size_t at, size_t count, 
         fc_docs_add(out, window->keys[first++].doc);
 }
 
+/* Finds the page without sorting all keys (Floyd and Rivest, "Expected time bounds for selection",
+ * 1975). It first sorts an evenly spaced sample. From that it picks two keys that should enclose
+ * the page, with a safety margin on each side. It then collects and sorts only the keys between
+ * those two. The sizes of the sample and the margin affect speed, but not the result. */
 enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t start, size_t count,
                                  struct fc_docs *out, uint64_t *before)
 {
@@ -172,9 +178,8 @@ enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t st
         err = fill_window(&pass, stride, &sample);
 
     bool found = false;
-    /* A sorted sample gives two keys that enclose the page, and only what lies between them is
-     * sorted (Floyd and Rivest, "Expected time bounds for selection", 1975). If they miss the page,
-     * the margin grows. */
+    /* If the window misses part of the page, try again with a wider margin. If even an unbounded
+     * window lacks the page, documents are missing from the index. */
     for (size_t margin = samples / 64 + 1; err == FC_OK && !found; margin *= 4) {
         struct window window = unbounded_window;
         /* Sample number n has about rank n * stride in the whole set. Where the margin reaches
@@ -206,6 +211,8 @@ struct filter {
     struct fc_docs *out;
 };
 
+/* Adds to the filter's output each document whose range is kept, and whose key hash is within that
+ * range's bounds. */
 static enum fc_err add_kept(void *ctx, const struct sort_key *keys, size_t count)
 {
     const struct filter *filter = ctx;
