@@ -1,10 +1,13 @@
-/* Restricts postings to the documents that have texts in given languages, which search_run.h calls
- * "spoken". This lets a synonym match only in its own language.
+/* Looks a word up only among the documents that have texts in given languages. This lets a synonym
+ * match only in its own language. The functions are declared in search_run.h, where "spoken" means
+ * "having texts in a language".
  *
- * For each language of a document, the index has a special term in the text tier: the byte
- * FC_TERM_LANGUAGE, then the language's number plus 1. Sets of languages are bit masks. Merged
- * documents are read by chunk, a range of 65,536 numbers; pending ones are not in the index's
- * bitmaps yet. */
+ * The index files words by "tier", the field in which they occur. It records each language of a
+ * document as a special word in the text tier: the byte FC_TERM_LANGUAGE, followed by the
+ * language's number plus 1. Sets of languages are bit masks.
+ *
+ * A new document is "pending" until it is "merged" into the index's bitmaps. Those are stored by
+ * chunk, a range of 65,536 document numbers. */
 #include <stdlib.h>
 
 #include "store/search/read/rows.h"
@@ -12,9 +15,11 @@
 /* The cache of the documents that have texts in each language. A pointer is NULL until its language
  * has been read. */
 struct fc_spoken {
-    uint64_t commit;
+    uint64_t commit; /* the number of the commit that the sets were read from */
     struct fc_docs *docs[FC_STEM_LANGUAGES];
-    struct fc_docs_bits *merged[FC_STEM_LANGUAGES]; /* for each chunk; without pending rows */
+    /* The same sets without the pending documents, as plain bitmaps: one for each element of
+     * `run->merged_chunks`. */
+    struct fc_docs_bits *merged[FC_STEM_LANGUAGES];
 };
 
 void fc_spoken_destroy(struct fc_spoken *spoken)
@@ -26,9 +31,9 @@ void fc_spoken_destroy(struct fc_spoken *spoken)
     free(spoken);
 }
 
-/* Returns the cache, or NULL if out of memory. It lasts for one commit. If the data may still
- * change (`run->number` is 0), it lasts for one search: `has_spoken` says that this search has
- * opened it. */
+/* Returns the cache, or NULL if out of memory. A cache from another commit is replaced with an
+ * empty one. `run->number` is the commit being searched, or 0 if the data may still change. In that
+ * case the cache is valid only for the search that opened it, which `run->has_spoken` records. */
 static struct fc_spoken *open_language_cache(struct fc_search_run *run)
 {
     struct fc_spoken **cache = &run->memory->spoken;
@@ -44,6 +49,7 @@ static struct fc_spoken *open_language_cache(struct fc_search_run *run)
     return *cache;
 }
 
+/* Gets the set of all documents that have texts in `language`. It is borrowed from the cache. */
 enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct fc_docs **docs)
 {
     const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
@@ -112,6 +118,8 @@ enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_
         sets[count++] = &by_chunk[fc_run_chunk_position(run, chunk)];
     }
 
+    /* Add the documents of the term's rows, of which there are at most two, that are also in one of
+     * `sets`. */
     enum fc_err err = fc_rows_of_item(run, tier, chunk, term, rows, &row_count);
     for (size_t i = 0; i < row_count && err == FC_OK; i++)
         err = fc_docs_unpack_within(docs, chunk, rows[i], sets, count);
@@ -127,6 +135,8 @@ enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier, struc
         return FC_E_NOMEM;
     fc_run_pending(run, tier, term, false, with_term);
 
+    /* Start with all documents that have the term, and remove those of each wanted language. What
+     * remains has none of the languages, and is left out. */
     struct fc_docs *in_other_languages = fc_docs_copy(with_term);
     enum fc_err err = in_other_languages ? FC_OK : FC_E_NOMEM;
     for (; languages && err == FC_OK && fc_docs_count(in_other_languages) > 0;

@@ -8,9 +8,10 @@
 struct fc_search_run;
 
 struct fc_query_matches {
-    struct fc_search_run *run;
+    struct fc_search_run *run; /* the search; its set `found` holds the matches */
     uint64_t count;
-    uint64_t epoch; /* of the index: document numbers mean nothing in another */
+    /* Identifies this build of the index. Document numbers are valid only within one epoch. */
+    uint64_t epoch;
 };
 
 /* Documents are numbered in order of arrival; a changed entry gets a new number. */

@@ -3,17 +3,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* All visible documents, sorted by name in one collation. */
 struct order {
-    char name[FC_COLLATION_ORDER_BYTES]; /* from fc_collation_order; empty in a free slot */
+    char name[FC_COLLATION_ORDER_BYTES]; /* identifies the collation; empty in a free slot */
     uint32_t last_used;                  /* a value of `clock` */
     uint32_t *docs;
     size_t count;
-    struct fc_docs *doc_set; /* the same as a set */
-    struct fc_cache_claim claim;
+    struct fc_docs *doc_set;     /* the same as a set */
+    struct fc_cache_claim claim; /* its share of the memory budget for caches */
 };
 
 struct fc_name_orders {
-    uint64_t epoch;  /* of the index */
+    uint64_t epoch;  /* identifies the index whose document numbers are used */
     uint64_t commit; /* the last one seen; if 0, the orders are valid for one search only */
     uint32_t clock;  /* counts uses */
     struct order list[FC_NAME_ORDERS_MAX];
@@ -83,6 +84,7 @@ static struct order *find_or_evict_order(struct fc_name_orders *orders, const ch
         struct order *order = &orders->list[i];
         if (order->doc_set && strcmp(order->name, name) == 0)
             found = order;
+        /* Compare ages and not clock values, because the clock may wrap around. */
         if (orders->clock - order->last_used > orders->clock - oldest->last_used)
             oldest = order;
     }
@@ -106,7 +108,10 @@ static void remove_docs(struct order *order, const struct fc_docs *removed)
     order->count = kept;
 }
 
-/* Merges the sorted `new_docs` in from last to first, so that each element moves only once. */
+/* Merges the sorted `new_docs` into the order. It works from the last to the first, so that each
+ * old element moves only once. The old elements before `end` have not moved yet. Those that sort
+ * after new_docs[i] move up by i + 1, which leaves space for it and for the new documents before
+ * it. */
 static enum fc_err insert_docs(struct fc_search_run *run, const struct fc_collation *collation,
                                struct order *order, const uint32_t *new_docs, size_t count)
 {

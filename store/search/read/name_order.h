@@ -1,5 +1,6 @@
-/* Name order cache: all documents sorted by name, for the most recently used languages. A document
- * number never changes its name, so updates only process additions and deletions. */
+/* A cache of all documents sorted by name, with one order for each recently used language. A
+ * changed entry gets a new document number, so the name behind a number never changes. Updating an
+ * order therefore only has to process additions and deletions. */
 #ifndef FC_STORE_SEARCH_READ_NAME_ORDER_H
 #define FC_STORE_SEARCH_READ_NAME_ORDER_H
 
@@ -20,8 +21,9 @@ FC_MUST_USE enum fc_err fc_name_order_get(struct fc_search_run *run,
                                           const struct fc_collation *collation,
                                           const uint32_t **docs, size_t *count);
 
-/* Gets the reader's cache of sort keys for key_order.h. It is stored with the name orders because
- * the same events invalidate it. Fails with FC_E_NOMEM. */
+/* Gets another cache, that of the sort keys which key_order.h uses. It has nothing to do with
+ * names, but is stored with the name orders because the same events invalidate it. Fails with
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_name_order_key_columns(struct fc_search_run *run,
                                                   struct fc_key_columns **columns);
 

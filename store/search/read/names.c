@@ -131,6 +131,7 @@ static enum fc_err find_by_name(struct fc_search_run *run, const void *ctx, stru
     return fc_kv_scan_end(&scan);
 }
 
+/* Adds the documents with this indexed name, from each replica that the search covers. */
 enum fc_err fc_run_begin_so(struct fc_search_run *run, struct fc_span name, uint32_t max,
                             struct fc_docs *docs)
 {

@@ -10,8 +10,10 @@
 FC_MUST_USE enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc,
                                             struct fc_span *name);
 
-/* Adds the documents whose indexed name, which is the first FC_INDEX_NAME_BYTES of the folded name,
- * equals `name`: up to `max` merged ones in each part, and all pending ones. */
+/* Looks up documents by name, and adds them to `docs`. `name` must be in the index's form: folded
+ * (in lower case and without accents), and cut to FC_INDEX_NAME_BYTES. From each replica of the
+ * search, at most `max` documents are added. New documents that are not yet merged into the index's
+ * main rows do not count towards that limit. */
 FC_MUST_USE enum fc_err fc_run_begin_so(struct fc_search_run *run, struct fc_span name,
                                         uint32_t max, struct fc_docs *docs);
 
@@ -21,8 +23,9 @@ FC_MUST_USE enum fc_err fc_run_sort_names(struct fc_search_run *run,
                                           const struct fc_docs *set, uint32_t **docs,
                                           size_t *count);
 
-/* Finds by binary search how many of the sorted `docs` come before the document `doc` with this
- * name, which need not be among them. */
+/* Sets `*before` to the number of `docs` that sort before a document with this `name` and the
+ * number `doc`. That document need not be among them. `docs` must be sorted as by
+ * fc_run_sort_names. */
 FC_MUST_USE enum fc_err fc_run_rank_by_name(struct fc_search_run *run,
                                             const struct fc_collation *collation,
                                             const uint32_t *docs, size_t count, struct fc_span name,

@@ -11,6 +11,7 @@ struct result_storage { /* the actual allocation behind a result */
     struct fc_arena arena;
 };
 
+/* Creates an empty result. Returns NULL if out of memory. */
 struct fc_query_result *fc_run_result(void)
 {
     struct result_storage *storage = calloc(1, sizeof *storage);

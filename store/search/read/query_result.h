@@ -40,14 +40,15 @@ enum fc_query_via {
     FC_VIA_SPELLING, /* a spelling correction */
     FC_VIA_SYNONYM,  /* or a translation */
     FC_VIA_RELATED,  /* a related or ambiguous word; only in partial hits */
-    FC_VIA_PROPERTY, /* it names a value of a filter */
-    FC_VIA_NARROWER, /* a kind of it */
+    FC_VIA_PROPERTY, /* the query word names a filter's value, which the hit has */
+    FC_VIA_NARROWER, /* the hit's word is a narrower term for the query word */
 };
 
 const char *fc_query_via_name(enum fc_query_via via);
+/* The most reasons that a hit has, and the most filters that a result suggests. */
 enum { FC_QUERY_REASONS = 8, FC_QUERY_FILTERS = 12 };
-struct fc_query_reason { /* why a hit matches a query word */
-    struct fc_span typed;
+struct fc_query_reason {  /* why a hit matches a query word */
+    struct fc_span typed; /* the query word */
     /* name, keyword, provider, description, other, key, or a filter's field */
     struct fc_span field;
     struct fc_span word; /* as in the entry; for a property, its value or empty for any */
@@ -55,35 +56,40 @@ struct fc_query_reason { /* why a hit matches a query word */
     struct fc_span expansion; /* what was searched for instead of `typed`; may be empty */
 };
 
-struct fc_query_filter { /* a filter that a query word suggests */
-    struct fc_span typed;
+struct fc_query_filter {  /* a filter that a query word suggests */
+    struct fc_span typed; /* the query word */
     enum fc_query_field field;
     struct fc_span value;
-    uint64_t count; /* the hits that it leaves */
+    uint64_t count; /* how many hits would remain with this filter */
 };
 
+/* The most duplicates that are listed with a hit. */
 enum { FC_QUERY_OTHERS_MAX = 31 };
 struct fc_query_origin { /* an entry, and who published it */
     struct fc_hash participant, key_hash;
-    struct fc_span key, member;
-    uint32_t view; /* as in a hit */
+    struct fc_span key, member; /* `member` is the participant's legal name */
+    uint32_t view;              /* as in a hit */
 };
 
 struct fc_query_hit {
     struct fc_hash participant, key_hash;
     struct fc_span member; /* the participant's legal name */
     struct fc_span key;
-    uint32_t view; /* 0: a public entry; n: a restricted offer from the nth view of the search */
+    /* 0 for a public entry. A search may also cover private views, which are replicas with the
+     * restricted offers that the reader may open. For a hit from one of those, this is the view's
+     * number, from 1. */
+    uint32_t view;
     fc_version version;
     enum fc_status status;
-    enum fc_content_state content;
+    enum fc_content_state content; /* whether this node has the entry's document */
     bool contested;
     enum fc_verdict verdict;
-    uint64_t time_ms;     /* signed by the participant: the feed is current as of then */
+    uint64_t time_ms;     /* the time that the participant signed in its feed's head */
     uint64_t accepted_ms; /* when this node received that head, by its own clock */
     uint32_t score;       /* comparable within one result */
     bool partial;         /* matches only some of the typed words: not counted in the total */
-    /* Set with snippets; empty if absent from the document. */
+    /* The members that come from the document are set only if the query asks for `snippets`. They
+     * are empty if the document lacks them. */
     struct fc_query_text name, snippet;
     struct fc_span kind, provider, country; /* `provider` is its name, or else its identifier */
     enum fc_query_source provider_from, country_from;
@@ -102,11 +108,13 @@ struct fc_query_hit {
     uint32_t reason_count;
 };
 
+/* One value of a facet, with the number of hits that have it. */
 struct fc_query_value {
     struct fc_span value; /* what to filter by, with FC_QUERY_EQUAL */
     struct fc_span name;  /* for display; a participant's legal name */
     uint64_t count;
-    struct fc_span iri; /* of a theme or label that has no name: `name` is only its last segment */
+    /* Set if a theme or label is known only by its IRI. `name` is then the IRI's last segment. */
+    struct fc_span iri;
 };
 
 struct fc_query_facet {
@@ -116,28 +124,38 @@ struct fc_query_facet {
     uint64_t others; /* distinct values that are not listed */
 };
 
-struct fc_query_also { /* an expansion of a query word that had matches */
+/* A word that was also searched for, such as a synonym of the query word `typed`, and that had
+ * matches. */
+struct fc_query_also {
     struct fc_span typed, word;
     const char *language; /* ISO 639-1 of `word`; "" for a spelling correction */
 };
 
 struct fc_query_result {
-    uint64_t total;   /* entries that match, exact unless `at_most` */
-    bool at_most;     /* a phrase was too frequent to check in every text that has its words */
-    uint64_t loose;   /* loose matches that were left out (store/search/run/loose_matches.c) */
+    uint64_t total; /* entries that match, exact unless `at_most` */
+    /* `total` is only an upper bound, because too many texts have a phrase's words to check them
+     * all for the phrase. */
+    bool at_most;
+    /* The number of loose matches that were left out. Such an entry has none of the typed words,
+     * and has their synonyms only outside its title and keywords. */
+    uint64_t loose;
     uint64_t entries; /* searchable entries */
     /* Searchable entries with more words than are indexed; 0 for a query without words. */
     uint64_t truncated;
     uint64_t as_of_ms; /* the oldest signed time among the hits' feeds; 0 without hits */
     bool by_verdict;   /* the query filters by `conforms` */
     bool has_rules;    /* the federation has validation rules */
-    /* If both are set: the entries that are not validated yet, and may be missing from the
-     * result. */
+    /* If `by_verdict` and `has_rules` are both set, the number of entries that are not validated
+     * yet. They may be missing from the result. */
     uint64_t pending_verdicts;
-    uint64_t pending_offers; /* about how many are yet to be assembled or checked; 0 is exact */
-    bool by_attestation;     /* the query filters by `attested` or `provider-attested` */
-    enum fc_issuers_state issuers;
-    uint64_t next_change_ms; /* when an attestation that it depends on starts or ends */
+    /* Roughly how many offers are still waiting to be combined with the entries that they link to,
+     * or to be checked. A value of 0 is exact. */
+    uint64_t pending_offers;
+    bool by_attestation;           /* the query filters by `attested` or `provider-attested` */
+    enum fc_issuers_state issuers; /* whether the list of trusted issuers is available */
+    /* The next time at which an attestation that the result depends on starts or ends, or
+     * UINT64_MAX. */
+    uint64_t next_change_ms;
     struct fc_query_hit *hits;
     uint32_t hit_count;
     struct fc_query_facet facets[FC_FACETS];

@@ -14,6 +14,7 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
+/* Gets the index row with exactly this key, or returns FC_E_MISSING. */
 enum fc_err fc_run_get(struct fc_search_run *run, const struct fc_index_key *key,
                        struct fc_span *row)
 {
@@ -66,8 +67,8 @@ void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item,
     }
 }
 
-/* Whether the chunk may have tail rows (store/index/postings/tails.h). Usually at most the last one
- * does. */
+/* Sets `*may_have` to whether the chunk may have tail rows. The first chunk that has any is looked
+ * up once for each search. Usually at most the last chunk does. */
 static enum fc_err may_have_tails(struct fc_search_run *run, uint32_t chunk, bool *may_have)
 {
     enum fc_err err = FC_OK;
@@ -95,7 +96,7 @@ enum fc_err fc_rows_of_item(struct fc_search_run *run, uint8_t tag, uint32_t chu
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* An item's postings in one chunk; nothing if it has no row. */
+/* Adds to `docs` the merged documents of one chunk that have the item. */
 enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
                               struct fc_span item, struct fc_docs *docs)
 {
@@ -135,10 +136,14 @@ size_t fc_run_chunk_position(const struct fc_search_run *run, uint32_t chunk)
 struct item {
     uint8_t tag;
     struct fc_span bytes;
-    uint64_t chunks; /* the fc_word_chunk bits of those to prefetch */
+    /* The chunks to prefetch, as a mask with a bit for each chunk number modulo 64
+     * (fc_word_chunk). */
+    uint64_t chunks;
     const uint32_t *merged_chunks;
 };
 
+/* The callback for fc_kv_prefetch. Returns the key of the item's row in one chunk, or an empty key
+ * to skip that chunk. */
 static struct fc_span item_key(const void *ctx, size_t position,
                                uint8_t key_buf[FC_KV_KEY_BYTES_MAX])
 {
@@ -170,6 +175,8 @@ static enum fc_err find_item_docs(struct fc_search_run *run, const void *ctx, st
     return err;
 }
 
+/* Adds all documents that have the item, merged or pending, from each replica that the search
+ * covers. */
 enum fc_err fc_run_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
                         struct fc_docs *docs)
 {
@@ -201,7 +208,8 @@ static enum fc_err add_prefix_rows(struct fc_search_run *run, uint32_t chunk,
     return err;
 }
 
-/* All rows of one chunk with this key prefix. */
+/* Adds the documents of all rows of one chunk whose keys begin with `from`, and those of their tail
+ * rows. */
 enum fc_err fc_run_prefix_chunk(struct fc_search_run *run, uint32_t chunk, struct fc_index_key from,
                                 struct fc_docs *docs)
 {

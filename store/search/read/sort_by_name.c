@@ -35,7 +35,9 @@ enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* The number of documents before the paging cursor, which in ascending order include its own. */
+/* Sets `*before` to the index at which the cursor divides `docs`, which are in ascending order. An
+ * ascending page starts at that index, and a descending page just below it. The cursor's own
+ * document must be on neither, so for an ascending page it counts as lying before the index. */
 static enum fc_err find_cursor_rank(struct fc_search_run *run, const struct fc_collation *collation,
                                     const struct fc_name_cursor *cursor, const uint32_t *docs,
                                     size_t count, size_t *before)

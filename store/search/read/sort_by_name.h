@@ -1,6 +1,9 @@
-/* Sorting and paging by name, in the collation of the reader's language. Small results are sorted
- * directly; large ones use a cached order of all documents (store/search/read/name_order.h). A
- * catalogue too large for that is sorted in index order: by first letters, without accents. */
+/* Sorts a search's matches by name, and pages through them. There are three methods:
+ * - A small result is sorted directly, in the collation of the reader's language.
+ * - A large result is picked from a cached list of all documents in that collation (name_order.h).
+ * - If the catalogue is too large for that list, a large result is sorted in "index order". That is
+ *   the byte order of the index's "folded" names, which are truncated, in lower case and without
+ *   accents. */
 #ifndef FC_STORE_SEARCH_READ_SORT_BY_NAME_H
 #define FC_STORE_SEARCH_READ_SORT_BY_NAME_H
 
@@ -8,29 +11,36 @@
 
 enum {
     FC_NAMES_READ_MAX = 2048, /* results up to this size are sorted directly */
-    FC_NAMES_WALKED = 65536, /* name rows walked before a search reads its matches' names instead */
+    /* In index order, a search scans at most this many of the index's sorted names for its matches.
+     * If the page is still not full, it reads the name of every match instead. */
+    FC_NAMES_WALKED = 65536,
     FC_CURSOR_NAME_BYTES = 54,
 };
 
 struct fc_name_cursor { /* a page starts after this position */
     bool given;         /* false for the first page */
-    uint32_t doc;
+    uint32_t doc;       /* the last document of the previous page */
     /* The document's name as written, possibly truncated. It is used if the document has been
      * deleted. */
     size_t len;
     uint8_t name[FC_CURSOR_NAME_BYTES];
-    bool has_full_name;   /* already looked up; `doc` then only breaks ties */
+    /* In a search of several replicas, `doc` may come from another replica. The caller then looks
+     * its name up beforehand, stores it in `whole`, and sets this flag. `doc` then only breaks
+     * ties. */
+    bool has_full_name;
     struct fc_span whole; /* that full name, borrowed */
 };
 
 struct fc_name_walks;                                    /* the cached index order */
 void fc_name_walks_destroy(struct fc_name_walks *walks); /* NULL is fine */
 
-/* Whether the search is sorted in index order; the same for all its parts. */
+/* Whether the search must be sorted in index order. The answer is the same for all replicas that it
+ * covers. */
 bool fc_run_sorts_folded(const struct fc_search_run *run);
 
-/* Gets the name of the cursor's document `doc`, borrowed, or the cursor's copy if it was
- * deleted. */
+/* Gets the name at which the cursor stands, borrowed. That is the cursor's full name if it has one.
+ * Otherwise it is the name of document `doc` or, if that was deleted, the truncated copy in the
+ * cursor. */
 FC_MUST_USE enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
                                            const struct fc_name_cursor *cursor,
                                            struct fc_span *name);

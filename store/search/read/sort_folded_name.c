@@ -1,11 +1,12 @@
-/* Sorting by name in index order: by the first letters, without accents. This is for catalogues
- * that are too large for a proper collation (sort_by_name.h). There are two ways to find a page of
- * results:
- * - Walking: the FC_INDEX_NAME rows are in that order, so they are read from the start of the page
- *   until enough matches (`run->found`) have appeared. Only merged documents have such rows, so the
- *   pending ones are added afterwards.
- * - Selecting: the name of every match is read, and the best are kept. This is used if there are
- *   few matches, or if the walk passes too many rows. */
+/* Sorts matches by the names that the index stores, which are truncated and "folded": in lower case
+ * and without accents. This is for catalogues that are too large for a proper collation. The
+ * interface is in sort_by_name.h. There are two ways to find a page of results:
+ * - Walking: the FC_INDEX_NAME rows are already in that order, because each key holds a name
+ *   followed by a four-byte document number. They are read from the start of the page until enough
+ *   matches (`run->found`) have appeared. A new, "pending" document has no such row until it is
+ *   "merged" into the index, so pending matches are added afterwards.
+ * - Selecting: the name of every match is read, and those nearest to the start of the page are
+ *   kept. This is used if there are few matches, or if the walk passes too many rows. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,7 +14,7 @@
 #include "store/util/list.h"
 
 enum {
-    NAMES_CACHED = 2 * 1024 * 1024, /* 8 MB for each direction */
+    CACHED_ROWS_MAX = 2 * 1024 * 1024, /* 8 MB for each direction */
     SAMPLE_ONE_IN = 256,
 };
 
@@ -52,7 +53,9 @@ static bool is_past_start(const struct named_doc *start, const struct named_doc 
     return ascending ? order >= 0 : order < 0;
 }
 
-/* The names nearest to the start of the page, among those seen so far. */
+/* The names nearest to the start of the page, among those seen so far. Candidates are appended
+ * unsorted. Whenever there are more than twice `wanted`, they are sorted and trimmed to the best
+ * `wanted`. */
 struct selection {
     const struct named_doc *start; /* of the page; NULL for the first page */
     bool ascending;
@@ -99,13 +102,15 @@ static void consider_doc(struct selection *selection, uint32_t doc, struct fc_sp
         trim_selection(selection);
 }
 
-/* Reads the names of all `docs`. A sample goes first, so that few of the others are sorted even if
- * the documents were added in order of their names. */
+/* Offers the names of all `docs` to the selection, in two passes. The first pass takes a sample,
+ * which gives the selection a good threshold for rejecting names. The second takes the rest.
+ * Without the sample, documents that were added in order of name could each beat all earlier ones,
+ * and all would have to be sorted. */
 static enum fc_err select_names(struct fc_search_run *run, const struct fc_docs *docs,
                                 struct selection *selection)
 {
     size_t total = (size_t)fc_docs_count(docs);
-    uint32_t *list = malloc((total + 1) * sizeof *list), page = UINT32_MAX;
+    uint32_t *list = malloc((total + 1) * sizeof *list), row_number = UINT32_MAX;
     struct fc_span row = {0};
     struct fc_index_doc location;
     if (!list)
@@ -119,11 +124,12 @@ static enum fc_err select_names(struct fc_search_run *run, const struct fc_docs 
             const unsigned doc_pass = i % SAMPLE_ONE_IN == 0 ? 0 : 1;
             if (doc_pass != pass)
                 continue;
-            if (doc / FC_DOC_PAGE != page)
+            /* One index row holds the records of FC_DOC_PAGE consecutive documents. */
+            if (doc / FC_DOC_PAGE != row_number)
                 err = fc_run_row(run, doc, &row);
             if (err == FC_OK)
                 err = fc_index_doc_parse(row, doc, &location);
-            page = doc / FC_DOC_PAGE;
+            row_number = doc / FC_DOC_PAGE;
             if (err == FC_OK)
                 consider_doc(selection, doc, location.name);
         }
@@ -132,9 +138,11 @@ static enum fc_err select_names(struct fc_search_run *run, const struct fc_docs 
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-/* Moves to the first name row from `at` on or, if descending, the last before it. Sets `*row` to
- * its key, and `at` for the next call. An empty `at` continues upwards from the cursor's row, which
- * needs no search. Returns FC_E_MISSING at the end. */
+/* Moves the cursor to the next name row, and sets `*row` to its key. Returns FC_E_MISSING after the
+ * last one. `at` holds the position between calls:
+ * - Ascending, the first call finds the first row from `at` on, and empties `at`. Later calls
+ *   simply step forwards.
+ * - Descending, each call finds the last row before `at`, and stores its key in `at`. */
 static enum fc_err next_name_row(struct fc_kv_cursor *cursor, bool ascending,
                                  struct fc_index_key *at, struct fc_span *row)
 {
@@ -159,8 +167,9 @@ static enum fc_err next_name_row(struct fc_kv_cursor *cursor, bool ascending,
     return FC_OK;
 }
 
-/* The name rows from one end, as far as searches have walked in this commit. Matches may begin far
- * from that end, and testing a cached number costs a twentieth of reading its row. */
+/* The document numbers of the name rows, in order from one end, as far as any search of this commit
+ * has walked. A search's first match may be far from that end, and testing a cached number costs a
+ * twentieth of reading its row. */
 struct cached_walk {
     uint64_t commit; /* 0 if nothing is cached */
     uint32_t *docs;
@@ -181,7 +190,8 @@ void fc_name_walks_destroy(struct fc_name_walks *walks)
     }
 }
 
-/* Returns NULL if the commit may still change, or if out of memory. */
+/* Returns the cache for one direction, emptied if it was of another commit. Returns NULL if out of
+ * memory, or if the data may still change; the commit number `run->number` is then 0. */
 static struct cached_walk *get_cached_walk(struct fc_search_run *run, bool ascending)
 {
     struct fc_query_memory *memory = run->memory;
@@ -197,9 +207,11 @@ static struct cached_walk *get_cached_walk(struct fc_search_run *run, bool ascen
 }
 
 struct collector {
-    struct fc_docs_bits *found; /* the matches, as a bitmap for each of the run's merged chunks */
-    struct named_doc *next;     /* where the next match is written */
-    uint32_t wanted;            /* how many are still needed */
+    /* The matches as plain bitmaps, one for each element of `run->merged_chunks`. A chunk is a
+     * range of 65,536 document numbers. */
+    struct fc_docs_bits *found;
+    struct named_doc *next; /* where the next match is written */
+    uint32_t wanted;        /* how many are still needed */
 };
 
 static enum fc_err collect_if_match(struct fc_search_run *run, struct collector *collector,
@@ -216,8 +228,9 @@ static enum fc_err collect_if_match(struct fc_search_run *run, struct collector 
     return read_named_doc(run, doc, collector->next++);
 }
 
-/* Collects matches from the rows from `at` on, and appends the rows to `walk` unless it is NULL.
- * Returns FC_E_BOUND if the matches are too far away. */
+/* Walks the name rows, starting at `at`, until the collector has enough matches. Appends each row's
+ * document to the cache `walk`, unless that is NULL. Returns FC_E_BOUND if it reaches the limit on
+ * rows first. */
 static enum fc_err walk_rows(struct fc_search_run *run, struct fc_index_key at,
                              struct cached_walk *walk, struct collector *collector)
 {
@@ -235,7 +248,7 @@ static enum fc_err walk_rows(struct fc_search_run *run, struct fc_index_key at,
         if (err != FC_OK)
             break;
         uint32_t doc = fc_get_be32(key.data + key.len - 4);
-        if (walk && walk->count < NAMES_CACHED &&
+        if (walk && walk->count < CACHED_ROWS_MAX &&
             fc_list_room(walk->docs, walk->count, walk->cap)) {
             walk->docs[walk->count++] = doc;
             memcpy(walk->last.b, key.data, key.len);
@@ -249,7 +262,9 @@ static enum fc_err walk_rows(struct fc_search_run *run, struct fc_index_key at,
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Selects the page's merged documents. The first page begins with the cached rows. */
+/* Fills the selection with the page's merged documents, by walking. For the first page, it tests
+ * the cached numbers first, and continues in the store where they end. A later page starts at its
+ * cursor, and does not use the cache. */
 static enum fc_err walk_merged(struct fc_search_run *run, struct selection *selection)
 {
     const struct named_doc *from = selection->start;
@@ -321,8 +336,8 @@ static enum fc_err select_pending(struct fc_search_run *run, struct selection *s
     return err;
 }
 
-/* Walks the name rows, and adds the documents whose names are still in pending rows. If a part has
- * few matches, or they are far away in the rows, it reads the names of all matches instead. */
+/* Walks the name rows, and then adds the pending matches. If there are few matches, or the walk
+ * gives up with FC_E_BOUND, it reads the names of all matches instead. */
 enum fc_err fc_run_by_folded_name(struct fc_search_run *run, const struct fc_name_cursor *cursor,
                                   uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
