@@ -44,8 +44,9 @@ static uint32_t count_items(const struct fc_search_run *run)
     return count;
 }
 
-/* The first entry with the hash of this item, or NONE. The seed is an address, which the author of
- * a document does not know, so that words cannot be chosen to fill one part of the table. */
+/* Computes the item's `*hash`, and returns the index in `list` of the first item with that hash, or
+ * NONE. The hash is seeded with an address, which the author of a document does not know, so that
+ * words cannot be chosen to fill one part of the table. */
 static uint32_t first_with_hash(const struct fc_unmerged_items *items, uint8_t tag,
                                 struct fc_span item, uint32_t *hash)
 {
@@ -93,8 +94,9 @@ static struct fc_unmerged_items *create_items(const struct fc_search_run *run)
     return items;
 }
 
-/* The rows of one commit, and their order, never change, so their index is kept between searches,
- * in `run->memory`. Without a commit number, it belongs to this search alone. */
+/* The pending rows of one commit, and their order, never change, so their index is kept between
+ * searches, in `run->memory`. `run->number` is the number of that commit. It is 0 if the data may
+ * still change, and the index then belongs to this search alone. */
 const struct fc_unmerged_items *fc_unmerged_get(struct fc_search_run *run)
 {
     struct fc_unmerged_items **cached = run->number ? &run->memory->unmerged : &run->unmerged;

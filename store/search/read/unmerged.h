@@ -1,5 +1,9 @@
-/* In-memory index of pending (unmerged) rows. It avoids scanning them all for each of the thousands
- * of words, in all languages, that a search looks up. */
+/* An in-memory hash index of the pending documents. A new document is "pending", or unmerged, until
+ * it is merged into the search index's bitmaps. Until then it has one row that lists all its items.
+ * An item is a word or value, with a tag that names its field or facet.
+ *
+ * A search can look up thousands of words, in all languages. This index saves scanning all pending
+ * rows for each of them. */
 #ifndef FC_STORE_SEARCH_READ_UNMERGED_H
 #define FC_STORE_SEARCH_READ_UNMERGED_H
 
@@ -12,7 +16,8 @@ void fc_unmerged_items_destroy(struct fc_unmerged_items *items); /* NULL is fine
  * of memory. */
 const struct fc_unmerged_items *fc_unmerged_get(struct fc_search_run *run);
 
-/* Whether a pending row of any part of the search has the word, in any tier. */
+/* Whether a pending document has the word, in any text field ("tier") and in any replica ("part")
+ * of the search. */
 bool fc_unmerged_has_word(struct fc_search_run *run, struct fc_span word);
 
 /* Adds the documents of run->pending that have an item. */
