@@ -1,8 +1,14 @@
-/* Harvester for CKAN's action API (package_search).
+/* Harvester for CKAN's action API (package_search). CKAN calls a dataset a "package".
  *
  * Packages are listed in the order of their id, and each page asks for the ids after the last one
  * read, so no edit or deletion can shift a later page. A server that ignores the order or the
- * filter is paged by offset. The state of a harvest is in the URL of its next page. */
+ * filter is paged by offset. The state of a harvest is in the URL of its next page.
+ *
+ * A harvest of changes lists only the recently modified packages. It ends with a request for the
+ * number of all packages, which reveals whether any were deleted.
+ *
+ * Each page is read twice: during the crawl, with `page->link_sink` set, to find the next request,
+ * and afterwards to convert its packages. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -28,10 +34,10 @@ enum { ID_BYTES = 256 };
 struct request {
     enum {
         START, /* the source's own URL, which only leads to the list */
-        LIST,
-        SIZE, /* the number of packages, after a list of changes */
+        LIST,  /* a page of packages */
+        SIZE,  /* the number of packages, after a list of changes */
     } role;
-    char filter[FC_FETCH_URL_BYTES]; /* the operator's */
+    char filter[FC_FETCH_URL_BYTES]; /* the operator's own "fq" clauses */
     /* Only packages modified since this time, and only those after this id; "" for no limit. */
     char since[FC_DATE_TEXT_BYTES], after_id[ID_BYTES];
     bool by_offset;
@@ -48,7 +54,7 @@ static void copy_clause(const char *clauses, const char *start, const char *end,
     (void)snprintf(out, size, "%.*s", (int)strcspn(at, end), at);
 }
 
-static void request_read(const char *url, struct request *request)
+static void parse_request_url(const char *url, struct request *request)
 {
     char value[FC_FETCH_URL_BYTES];
     *request = (struct request){.role = START};
@@ -69,9 +75,11 @@ static void request_read(const char *url, struct request *request)
     request->offset = strtoull(value, NULL, 10);
 }
 
-/* Parameters of the operator's that select packages, such as q and ext_bbox, are kept. */
-static bool request_write(const char *url, const struct request *request,
-                          char out[FC_FETCH_URL_BYTES])
+/* Builds the URL for `request` on the portal of `url`. The operator's parameters that select
+ * packages, such as q and ext_bbox, are kept. Returns false if `url` is not CKAN's, or the result
+ * is too long. */
+static bool build_request_url(const char *url, const struct request *request,
+                              char out[FC_FETCH_URL_BYTES])
 {
     static const char *const replaced[] = {
         "fq",    "sort",   "rows", "start",           "fl",
@@ -101,15 +109,15 @@ static bool request_write(const char *url, const struct request *request,
 
 /* Summary of one page of results. */
 struct listing {
-    struct fc_span packages;
+    struct fc_span packages; /* the text of their JSON array */
     /* The number of packages that match the request, and the number on this page. */
     uint64_t matches, count;
     char last_id[ID_BYTES];
     bool ascending; /* the ids rise from the request's `after_id`, and can be quoted in a filter */
 };
 
-static bool listing_read(struct fc_span body, const struct request *request,
-                         struct listing *listing)
+static bool parse_listing(struct fc_span body, const struct request *request,
+                          struct listing *listing)
 {
     struct fc_json_skim skim;
     struct fc_span package;
@@ -131,6 +139,8 @@ static bool listing_read(struct fc_span body, const struct request *request,
     return true;
 }
 
+/* Accepts a result of package_search, or of CKAN's other list of packages. DKAN imitates that other
+ * list but has no package_search, so it is left to the DCAT harvester. */
 static bool recognises(const struct fc_source_page *page)
 {
     const struct fc_span result = fc_json_skim_member(page->body, "result");
@@ -142,9 +152,10 @@ static bool recognises(const struct fc_source_page *page)
            fc_json_skim_member(result, "count").len > 0;
 }
 
-/* Whether a source for one organisation got another's package, from a server without filters. */
-static bool is_foreign(struct fc_json_map *map, const struct request *request,
-                       const struct fc_json_view *package)
+/* Detects a server that ignores the filter. Returns true if the operator's whole filter is
+ * organization:"NAME", and the package belongs to another organisation. */
+static bool is_of_other_organisation(struct fc_json_map *map, const struct request *request,
+                                     const struct fc_json_view *package)
 {
     const char *name = fc_json_map_text(map, package, "organization.name");
     if (!name || !fc_span_begins(fc_span_str(request->filter), fc_span_str("organization:\"")))
@@ -168,7 +179,7 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
         const struct fc_json_view *package = fc_json_sequence_load(&sequence, &map, text);
         const char *modified = fc_json_map_text(&map, package, "metadata_modified");
         uint64_t modified_ms;
-        if (package && is_foreign(&map, request, package)) {
+        if (package && is_of_other_organisation(&map, request, package)) {
             map.err =
                 fc_error_set(error, FC_E_FORMAT,
                              "the portal ignores the filter %.100s and lists other organisations' "
@@ -190,8 +201,9 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
 }
 
 /* Turns a request for a list into the one that follows; false if there is none. */
-static bool advance(struct request *request, const struct listing *listing)
+static bool advance_request(struct request *request, const struct listing *listing)
 {
+    /* If the ids do not rise from the requested one, the server has ignored our filter or order. */
     bool filter_ignored = request->after_id[0] && !listing->ascending;
     /* At its end, a list of changes is followed by a request for the size. */
     if (!filter_ignored &&
@@ -222,9 +234,9 @@ static void report_next(const struct fc_source_page *page, struct request reques
     char url[FC_FETCH_URL_BYTES];
     if (request.role == START)
         request.role = LIST;
-    else if (request.role == SIZE || !advance(&request, listing))
+    else if (request.role == SIZE || !advance_request(&request, listing))
         return;
-    if (request_write(page->url, &request, url))
+    if (build_request_url(page->url, &request, url))
         page->link_sink->add(page->link_sink->ctx, url);
 }
 
@@ -233,12 +245,12 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 {
     struct request request;
     struct listing listing = {.count = 0};
-    request_read(page->url, &request);
+    parse_request_url(page->url, &request);
     bool valid = fc_json_skim_is_complete(page->body);
     if (valid && request.role == START)
         valid = recognises(page);
     else if (valid)
-        valid = listing_read(page->body, &request, &listing);
+        valid = parse_listing(page->body, &request, &listing);
     if (!valid) {
         return fc_error_set(error, FC_E_FORMAT,
                             "it is not a complete result of CKAN's package_search");
@@ -264,12 +276,13 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
 {
     struct request request;
-    request_read(url, &request);
+    parse_request_url(url, &request);
     request.role = LIST;
     fc_time_text((int64_t)(since_ms / 1000), request.since);
-    return request_write(url, &request, out);
+    return build_request_url(url, &request, out);
 }
 
+/* Turns the key SITE/dataset/ID into a package_show request for that id. */
 static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_BYTES])
 {
     static const char dataset[] = "/dataset/";
@@ -280,7 +293,9 @@ static bool record_url(const char *url, const char *key, char out[FC_FETCH_URL_B
                     url, key + site.len + strlen(dataset)) < FC_FETCH_URL_BYTES;
 }
 
-/* package_show also answers for deleted packages, and for types that are not harvested. */
+/* Whether a package_show response holds a package that a harvest would list. CKAN also answers for
+ * deleted and private packages, and for types that are not harvested. A package in DKAN's form
+ * always counts. */
 static bool is_live(const struct fc_source_page *page)
 {
     char state[16], type[16];
@@ -293,13 +308,15 @@ static bool is_live(const struct fc_source_page *page)
             !fc_span_begins(fc_json_skim_member(package, "private"), fc_span_str("true")));
 }
 
+/* Whether the source's URL selects only some packages: it has a filter query, or any parameter that
+ * is not about paging or presentation. */
 static bool is_filtered(const char *url)
 {
     static const char *const neutral[] = {"fq",    "sort",   "rows", "start", "fl",
                                           "limit", "offset", "page", NULL};
     char rest[FC_FETCH_URL_BYTES];
     struct request request;
-    request_read(url, &request);
+    parse_request_url(url, &request);
     fc_url_query_without(url, neutral, rest);
     return request.filter[0] || strchr(rest + strcspn(rest, "?"), '=');
 }

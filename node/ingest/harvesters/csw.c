@@ -27,8 +27,8 @@ static bool recognises(const struct fc_source_page *page)
     bool has_request = fc_csw_parameter(page->url, "request", request, sizeof request);
     bool is_get_records = strcasecmp(request, "GetRecords") == 0;
     enum fc_csw_response_kind kind = fc_csw_response_kind(page->body);
-    /* Only our own requests for one record carry the mark. Such a URL from an operator means that
-     * record alone, not the whole service. */
+    /* Our own requests for one record end in the fragment FC_CSW_RECORD_MARK. Without it, the URL
+     * came from an operator, who means that record alone and not the whole service. */
     if (kind == FC_CSW_IS_RECORDS_BY_ID)
         return strstr(page->url, FC_CSW_RECORD_MARK) != NULL;
     if (kind == FC_CSW_IS_EXCEPTION)
@@ -44,18 +44,24 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
     return FC_OK;
 }
 
-static enum fc_source_page_impact impact_of_loss(const char *url)
+/* A harvest fails without the requests up to the first page of records. If a later page is
+ * unavailable, the earlier ones are still usable. */
+static enum fc_source_page_impact missing_page_impact(const char *url)
 {
     return fc_csw_request_of(url).start > 1 ? FC_SOURCE_PAGE_PARTIAL : FC_SOURCE_PAGE_REQUIRED;
 }
 
 struct reader {
     struct fc_catalogue *catalogue;
-    struct fc_iso_origin origin;
-    bool fallback; /* Dublin Core in place of ISO; records that came as ISO are ignored */
+    struct fc_iso_origin origin; /* the service and schema that the records came from */
+    /* The page was requested again in Dublin Core, because the server failed to send all of it as
+     * ISO. The converter ignores the records that it already has. */
+    bool fallback;
     struct fc_csw_response *response;
 };
 
+/* Converts an ISO or Dublin Core record. Warns if it came only from the fallback, which shows in
+ * that it adds statements to the graph. */
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
 {
     struct reader *reader = ctx;
@@ -78,16 +84,18 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
  * another page. The callback then removes itself, so the rest are only counted. */
 static enum fc_err list_record(void *ctx, const struct fc_xml_node *record)
 {
-    enum { LISTED = 4 };
+    enum { LISTED_RECORDS_MAX = 4 };
     const struct reader *reader = ctx;
     const char *id = fc_iso_identifier(record);
     if (id[0])
         fc_inventory_record(&reader->catalogue->inventory, id, NULL);
-    if (reader->catalogue->inventory.records.count == LISTED)
+    if (reader->catalogue->inventory.records.count == LISTED_RECORDS_MAX)
         reader->response->record = NULL;
     return FC_OK;
 }
 
+/* Parses the page into `response`. During the crawl its records are only listed, and afterwards
+ * they are converted. Records in DCAT are left to add_dcat. */
 static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                 struct fc_csw_response *response)
 {
@@ -98,7 +106,7 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
                             {.service = service, .schema = fc_csw_schema_iri(schema)},
                             request.step == FC_CSW_FALLBACK,
                             response};
-    /* earlier steps ask only for counts or capabilities */
+    /* The steps before FC_CSW_PAGE ask only for counts or capabilities. */
     bool has_records = request.step >= FC_CSW_PAGE;
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
     if (has_records && schema != FC_CSW_DCAT)
@@ -111,7 +119,9 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
     return err;
 }
 
-static void record_counts(struct fc_inventory *inventory, const struct fc_csw_request *request,
+/* Reports the announced numbers, which show whether records were missed or deleted. The "size"
+ * counts all records of the service, and the "total" those that match the request. */
+static void report_counts(struct fc_inventory *inventory, const struct fc_csw_request *request,
                           const struct fc_csw_response *response)
 {
     if (response->has_total && request->step == FC_CSW_SIZE)
@@ -122,7 +132,8 @@ static void record_counts(struct fc_inventory *inventory, const struct fc_csw_re
         fc_inventory_report_time(inventory, response->time_ms);
 }
 
-/* The RDF parser looks inside the envelope itself. */
+/* Adds a page of records in DCAT. The RDF/XML parser finds them inside the CSW response by
+ * itself. */
 static enum fc_err add_dcat(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                             struct fc_error *error)
 {
@@ -158,21 +169,23 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     if (transition.outcome == FC_CSW_CONTINUE && page->link_sink)
         page->link_sink->add(page->link_sink->ctx, text);
 
+    /* Warn about a record that the server cannot send in any schema. */
     if (transition.skips) {
         fc_rdf_format(text, sizeof text, "record %u of the list", request.start);
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(text),
                                      fc_span_str(problem));
     }
 
-    record_counts(&catalogue->inventory, &request, &response);
+    report_counts(&catalogue->inventory, &request, &response);
     bool dcat = request.step == FC_CSW_PAGE && request.schema == FC_CSW_DCAT;
     if (dcat && response.count > 0 && !response.problem[0])
         return add_dcat(catalogue, page, error);
     return FC_OK;
 }
 
-/* A request can have only one constraint, so changes cannot be requested if the operator's URL has
- * one. The day before is included because records are stamped in unknown time zones. */
+/* Builds the first URL of a harvest of changes. A request can have only one constraint, so this
+ * fails if the operator's URL has one. The filter starts a day early, because records are stamped
+ * in unknown time zones. That day must not be 0, which would mean no filter. */
 static bool changes_url(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
 {
     char text[100];
@@ -246,7 +259,7 @@ const struct fc_harvester fc_csw_harvester = {.name = "csw",
                                               .reads_errors = true,
                                               .may_cap_total = true,
                                               .timestamp_prefix = "SearchStatus timestamp=\"",
-                                              .missing_page_impact = impact_of_loss,
+                                              .missing_page_impact = missing_page_impact,
                                               .changes_url = changes_url,
                                               .record_url = record_url,
                                               .is_gone = is_gone,

@@ -13,14 +13,16 @@
 #include "node/ingest/harvesters/csw_request.h"
 #include "node/ingest/harvesters/csw_response.h"
 
-enum { FAILURES_IN_A_ROW = 5 }; /* then the server is failing, not its records */
+/* If more records than this fail in a row, the server is at fault, and the harvest gives up. */
+enum { CONSECUTIVE_FAILURES_MAX = 5 };
 
 static bool has_failed(const struct fc_csw_response *response)
 {
     return response->kind != FC_CSW_IS_RECORDS || response->problem[0];
 }
 
-/* Capabilities that list no schema may still serve ISO; the trial shows it. */
+/* `offered` has a bit for each schema, and the lowest is the best. A server that lists none may
+ * still serve ISO, which the trial will show. */
 static unsigned best_schema(unsigned offered)
 {
     unsigned schema = 0;
@@ -29,7 +31,8 @@ static unsigned best_schema(unsigned offered)
     return schema < FC_CSW_SCHEMAS ? schema : FC_CSW_ISO19139;
 }
 
-/* A schema that the source's URL asks for is kept. */
+/* Follows the request for the source's own URL. If that URL names a known schema, the trial comes
+ * next. Otherwise the capabilities are requested first. */
 static void after_source(const char *url, struct fc_csw_request *next)
 {
     char asked[100];
@@ -62,8 +65,8 @@ static void after_trial(const struct fc_csw_response *response,
     }
 }
 
-/* Only a page in one of the ISO schemas can fall back. The server's own DCAT has other keys than
- * its Dublin Core. */
+/* Only a page in one of the ISO schemas, which precede FC_CSW_DCAT, can fall back. A DCAT record
+ * would get another key if it were read as Dublin Core. */
 static bool can_fall_back(const struct fc_csw_request *request)
 {
     return request->step == FC_CSW_PAGE && request->schema < FC_CSW_DCAT;
@@ -94,7 +97,7 @@ static void after_failure(struct fc_csw_transition *transition)
         next->step = FC_CSW_FALLBACK;
     } else {
         next->failures++;
-        if (next->failures > FAILURES_IN_A_ROW) {
+        if (next->failures > CONSECUTIVE_FAILURES_MAX) {
             transition->outcome = FC_CSW_GIVE_UP;
             return;
         }
@@ -103,8 +106,10 @@ static void after_failure(struct fc_csw_transition *transition)
     }
 }
 
-/* The position moves by the records that arrived. Servers cap maxRecords, and some compute
- * nextRecord from the request or always say 0, so it only hints that records were left out. */
+/* Follows a page that arrived. The position moves by the number of records that it really had,
+ * because servers cap maxRecords. The announced nextRecord (`response->next`) is unreliable: some
+ * servers compute it from the request, and some always say 0. So it only serves as a hint that
+ * records were left out, or, without a total, that more follow. */
 static void after_page(const struct fc_csw_response *response, struct fc_csw_transition *transition)
 {
     struct fc_csw_request *next = &transition->next;
@@ -139,6 +144,7 @@ struct fc_csw_transition fc_csw_paging_next(const char *url, const struct fc_csw
         after_source(url, next);
     } else if (next->step == FC_CSW_CAPABILITIES) {
         next->schema = best_schema(response->offered);
+        /* A harvest of changes (`since_day` is set) first asks for the number of all records. */
         next->step = next->since_day > 0 ? FC_CSW_SIZE : FC_CSW_TRIAL;
     } else if (next->step == FC_CSW_SIZE) {
         next->step = FC_CSW_TRIAL;

@@ -8,8 +8,9 @@
 
 struct fc_csw_transition {
     enum { FC_CSW_CONTINUE, FC_CSW_DONE, FC_CSW_GIVE_UP } outcome;
-    bool skips; /* the record at the last request's start cannot be read */
-    struct fc_csw_request next;
+    /* The first record of the last request cannot be read, and `next` skips it. */
+    bool skips;
+    struct fc_csw_request next; /* valid with FC_CSW_CONTINUE */
 };
 
 /* Returns what follows the request for `url`, given its response. */

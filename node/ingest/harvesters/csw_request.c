@@ -76,7 +76,8 @@ bool fc_csw_parameter(const char *url, const char *name, char *out, size_t size)
     return false;
 }
 
-static bool is_replaced(struct fc_span name, bool constraint_too)
+/* Whether a parameter of the given URL is dropped, because the harvest sets it itself. */
+static bool is_replaced(struct fc_span name, bool drop_constraint)
 {
     static const char *const names[] = {
         "service",     "version",      "request",      "acceptVersions",
@@ -84,20 +85,20 @@ static bool is_replaced(struct fc_span name, bool constraint_too)
         "elementName", "outputSchema", "outputFormat", "startPosition",
         "maxRecords",  "sortBy",       "id",           NULL};
     return name.len == 0 || fc_ascii_is_one_of(name, names) ||
-           (constraint_too && fc_ascii_begins(name, "constraint"));
+           (drop_constraint && fc_ascii_begins(name, "constraint"));
 }
 
-/* Writes `url` without the parameters that a harvest sets, and then the operation. `unconstrained`
- * drops its constraint too. */
+/* Writes `url` without the parameters that a harvest sets, and then the operation.
+ * `drop_constraint` drops its constraint too. */
 static void begin_url(struct fc_buf *out, const char *url, const char *operation,
-                      bool unconstrained)
+                      bool drop_constraint)
 {
     struct fc_span query = fc_url_query(url);
     struct fc_url_parameter parameter;
     fc_buf_append(out, url, (size_t)((const char *)query.data - url));
     fc_buf_text(out, "?");
     while (fc_url_next_parameter(&query, &parameter)) {
-        if (!is_replaced(parameter.name, unconstrained)) {
+        if (!is_replaced(parameter.name, drop_constraint)) {
             fc_buf_append(out, parameter.whole.data, parameter.whole.len);
             fc_buf_text(out, "&");
         }
@@ -130,6 +131,7 @@ static void add_filter(struct fc_buf *url, const struct fc_csw_request *request)
     add_parameter(url, "constraint", filter);
 }
 
+/* Appends the parameters of a GetRecords request. */
 static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_request *request)
 {
     /* Servers differ in their name for the identifier. ":A" means ascending. */
@@ -149,6 +151,7 @@ static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_r
         add_parameter(out, "sortBy", sorts[request->sort]);
     if (request->step != FC_CSW_SIZE && request->since_day > 0)
         add_filter(out, request);
+    /* The steps before FC_CSW_PAGE need only the number of matching records. */
     if (request->step < FC_CSW_PAGE) {
         fc_buf_text(out, "&resultType=hits");
         return;

@@ -5,7 +5,8 @@
 
 #include "node/os/fetch.h"
 
-/* Best first. ISO 19139 is what most servers store, and their own DCAT leaves much out. */
+/* The formats in which records can be requested, best first. ISO 19139 is what most servers store,
+ * and their own DCAT leaves much out. */
 enum fc_csw_schema {
     FC_CSW_ISO19139,
     FC_CSW_ISO19115_3,
@@ -17,28 +18,32 @@ enum fc_csw_schema {
 const char *fc_csw_schema_iri(unsigned schema);
 unsigned fc_csw_schema_of(const char *iri); /* FC_CSW_SCHEMAS: none of them */
 
+/* What a request asks for, in the order in which a harvest takes the steps. */
 enum fc_csw_step {
     FC_CSW_SOURCE,       /* the source's own URL */
     FC_CSW_CAPABILITIES, /* which schemas are offered */
     FC_CSW_SIZE,         /* the count of all records, in a harvest of changes */
     FC_CSW_TRIAL,        /* a count that shows whether schema, order and filter are accepted */
-    FC_CSW_PAGE,
-    FC_CSW_FALLBACK, /* the same page in Dublin Core, for the records that it lacked */
+    FC_CSW_PAGE,         /* a page of records */
+    FC_CSW_FALLBACK,     /* the same page in Dublin Core, for the records that it lacked */
     FC_CSW_STEPS,
 };
 
+/* FC_CSW_PAGE_RECORDS is the normal page size. FC_CSW_UNSORTED is explained at `sort` below. */
 enum { FC_CSW_PAGE_RECORDS = 50, FC_CSW_UNSORTED = 2 };
 
 #define FC_CSW_RECORD_MARK "#csw-record" /* ends the URLs from fc_csw_record_url */
 
 struct fc_csw_request {
     unsigned step, schema; /* an fc_csw_step and an fc_csw_schema */
-    unsigned sort;         /* which spelling of the identifier to sort by, or FC_CSW_UNSORTED */
-    unsigned since_day;    /* only changes from this day, counted from 1970; 0: all records */
-    unsigned start, size;  /* startPosition and maxRecords */
-    unsigned total;        /* as last announced; 0: unknown */
-    unsigned received;     /* FC_CSW_FALLBACK: records of the page that did arrive */
-    unsigned failures;     /* consecutive records that could not be read in any schema */
+    /* Records are sorted by identifier, for which servers have two names. 0 and 1 select one of
+     * those names, and FC_CSW_UNSORTED requests no order. */
+    unsigned sort;
+    unsigned since_day;   /* only changes from this day, counted from 1970; 0: all records */
+    unsigned start, size; /* startPosition and maxRecords */
+    unsigned total;       /* as last announced; 0: unknown */
+    unsigned received;    /* FC_CSW_FALLBACK: records of the page that did arrive */
+    unsigned failures;    /* consecutive records that could not be read in any schema */
 };
 
 /* Parses the state in a URL's fragment. Without a valid one, the step is FC_CSW_SOURCE. */

@@ -29,19 +29,20 @@ enum fc_csw_response_kind fc_csw_response_kind(struct fc_span bytes)
 
 struct reader {
     struct fc_csw_response *response;
-    bool in_results;
+    bool in_results; /* inside the SearchResults element */
 };
 
 static unsigned parse_count(const char *text)
 {
-    enum { LARGEST = 1000000000 }; /* sums of two fit */
+    enum { LARGEST = 1000000000 }; /* so that the sum of two counts cannot overflow */
     unsigned long long value = fc_ascii_digit((uint8_t)text[0]) ? strtoull(text, NULL, 10) : 0;
     return value < LARGEST ? (unsigned)value : LARGEST;
 }
 
-/* Sees each start tag: reads the announced counts, and returns whether on_record needs the element.
- * Capabilities and exception reports are passed on whole. */
-static bool is_record(void *ctx, const char *name, const char **attributes, unsigned depth)
+/* Called for each start tag. Reads the announced counts, and counts the records. Returns whether
+ * the element should be built as a tree and passed to on_element. Capabilities and exception
+ * reports are passed on whole. */
+static bool on_start_tag(void *ctx, const char *name, const char **attributes, unsigned depth)
 {
     struct reader *reader = ctx;
     struct fc_csw_response *response = reader->response;
@@ -77,7 +78,7 @@ static bool add_offered_schema(void *ctx, const struct fc_xml_node *value)
     return true;
 }
 
-static enum fc_err on_record(void *ctx, const struct fc_xml_node *node)
+static enum fc_err on_element(void *ctx, const struct fc_xml_node *node)
 {
     struct fc_csw_response *response = ((struct reader *)ctx)->response;
     if (response->kind == FC_CSW_IS_CAPABILITIES) {
@@ -86,6 +87,8 @@ static enum fc_err on_record(void *ctx, const struct fc_xml_node *node)
             "OperationsMetadata/Operation[name=GetRecords]/Parameter[name=outputSchema]/**/Value",
             add_offered_schema, response);
     } else if (response->kind == FC_CSW_IS_EXCEPTION) {
+        /* The commas separate alternatives: the exception's text element, its own text, or its
+         * code. */
         const char *text = fc_xml_text(node, "*/ExceptionText,*,*/@exceptionCode");
         fc_rdf_format(response->problem, sizeof response->problem, "the server reports \"%.*s\"",
                       (int)strcspn(text, "\r\n"), text);
@@ -99,7 +102,7 @@ enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *r
                                  struct fc_rdf_diagnostics *diagnostics)
 {
     struct reader reader = {.response = response};
-    struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = on_record};
+    struct fc_xml_records records = {.ctx = &reader, .is_record = on_start_tag, .each = on_element};
     struct fc_rdf_diagnostics ignored = {0};
     struct fc_error error = {0};
     response->kind = fc_csw_response_kind(bytes);

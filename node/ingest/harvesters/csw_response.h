@@ -19,11 +19,12 @@ struct fc_csw_response { /* initially zero, except for the callback */
     enum fc_csw_response_kind kind;
     char problem[200]; /* the exception's text, or why the response is not valid; "": none */
     unsigned offered;  /* capabilities: a bit for each fc_csw_schema of GetRecords */
+    /* Whether there is a SearchResults element, and whether it announces a total. */
     bool has_results, has_total;
     /* As announced in numberOfRecordsMatched, numberOfRecordsReturned and nextRecord. */
     unsigned total, returned, next;
     unsigned count;   /* records that are really there */
-    uint64_t time_ms; /* 0: unknown */
+    uint64_t time_ms; /* the response's timestamp, or 0 if it has none */
     /* Receives each record; if NULL, they are only counted. */
     enum fc_err (*record)(void *ctx, const struct fc_xml_node *record);
     void *ctx;

@@ -1,14 +1,17 @@
-/* Harvester for Dataspace Protocol connectors (EDC, Tractus-X and others), acting as a consumer.
+/* Harvester for Dataspace Protocol connectors, such as the Eclipse Dataspace Connector (EDC) and
+ * Tractus-X. It acts as a consumer.
  *
- * The first page is the connector's version document, so it may change versions at any time. Next
- * comes a catalogue request in the newest version that both sides support. A connector in several
- * data spaces lists an endpoint for each, and only the one that the operator gave is read. Further
- * pages come from the Link header. If there is none and the page is full (50 datasets for EDC),
- * they are requested by offset and limit, which is a guess because a connector may not support
- * those. A nested catalogue that has only an endpoint is followed.
+ * Every harvest starts at the connector's version document, which lists an endpoint for each
+ * protocol version. So a connector may change its versions at any time. Next comes a catalogue
+ * request in the newest version that both sides support. A connector in several data spaces lists
+ * endpoints for each, and only the data space that the operator gave is read.
  *
- * The URL fragment of a request's page holds the protocol version, the number of preceding
- * datasets, the hash of the last of them, and the nesting depth. */
+ * Further pages come from the Link header. If there is none and the page is full (50 datasets for
+ * EDC), the next is requested by offset and limit. That is a guess, because a connector may not
+ * support those. A nested catalogue that has only an endpoint is followed.
+ *
+ * Catalogue requests are POSTs, and many go to the same URL. So their parameters are kept in the
+ * URL's fragment, which is not sent (struct position). */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,8 +26,8 @@
 
 enum {
     PAGE_DATASETS = 50,
-    DEPTH_MAX = 3,      /* nesting of remote sub-catalogues */
-    ELSEWHERE_MAX = 50, /* remote sub-catalogues followed per page, to limit fan-out */
+    DEPTH_MAX = 3,           /* nesting of remote sub-catalogues */
+    SUB_CATALOGUES_MAX = 50, /* remote sub-catalogues followed per page, to limit fan-out */
     HASH_DIGITS = 16,
 };
 
@@ -46,10 +49,10 @@ enum { VERSIONS = sizeof versions / sizeof versions[0] };
 
 /* The state in a page's URL: URL#VERSION,DEPTH,OFFSET,HASH. */
 struct position {
-    const struct version *version; /* NULL: the page is a version document */
-    uint64_t offset;
+    const struct version *version;   /* NULL: the page is a version document */
+    uint64_t offset;                 /* the number of items on the preceding pages */
     char last_hash[HASH_DIGITS + 1]; /* of the previous page's last dataset, to detect a repeat */
-    unsigned depth;
+    unsigned depth; /* 0 for the top catalogue, 1 for its sub-catalogues, and so on */
     size_t url_len; /* without the fragment */
 };
 
@@ -100,9 +103,10 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
     return fc_buf_check(body);
 }
 
-/* A request by offset is only a guess. The top catalogue's first request is required; it has no
- * query, unlike the pages from a Link header. */
-static enum fc_source_page_impact impact_of_loss(const char *url)
+/* A request by offset is only a guess, so it may fail. The harvest cannot do without the top
+ * catalogue's first request. That one is recognised by having no query, unlike the pages from a
+ * Link header. */
+static enum fc_source_page_impact missing_page_impact(const char *url)
 {
     struct position position = position_of(url);
     if (position.offset > 0)
@@ -113,8 +117,8 @@ static enum fc_source_page_impact impact_of_loss(const char *url)
 
 /* -- versions ---------------------------------------------------------------------------------- */
 
-/* All releases use a list, but older ones prefix each term, and a single item may appear without
- * the array. */
+/* Returns the list of versions in a version document, or NULL. Older releases prefix each term, and
+ * may write a single item without the array. fc_dsp_member and fc_dsp_item allow for that. */
 static const struct fc_json_value *versions_in(const struct fc_json_value *response)
 {
     if (fc_json_kind(response) != FC_JSON_OBJECT)
@@ -137,7 +141,8 @@ static bool recognises(const struct fc_source_page *page)
     return has_versions;
 }
 
-/* Also matches "v0.8" and "2024-01". */
+/* Whether `name` is a spelling of the version `known`. "v0.8" matches "0.8", and "2024-01" matches
+ * "2024-1". */
 static bool is_version(const char *name, const char *known)
 {
     if (name[0] == 'v')
@@ -150,31 +155,32 @@ static bool is_version(const char *name, const char *known)
     return strcmp(name, known) == 0;
 }
 
-/* Resolves a version's `path` against the version document's URL `from`, giving the base URL for
- * requests. A path is relative to the document's location (EDC), unless it starts with that
+/* Resolves a version's `path` against the version document's URL `document_url`, giving the base
+ * URL for requests. A path is relative to the document's location (EDC), unless it starts with that
  * location's path. So for https://h/dsp/.well-known/dspace-version, both "/2025-1" and
  * "/dsp/2025-1" give https://h/dsp/2025-1. An absolute URL is used as it is. */
-static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_BYTES])
+static bool resolve_endpoint(const char *document_url, const char *path,
+                             char base[FC_FETCH_URL_BYTES])
 {
-    const char *document = strstr(from, well_known);
-    size_t root_len = document ? (size_t)(document - from) : strlen(from);
-    size_t origin_len = (size_t)(fc_url_path(from) - from);
+    const char *document = strstr(document_url, well_known);
+    size_t root_len = document ? (size_t)(document - document_url) : strlen(document_url);
+    size_t origin_len = (size_t)(fc_url_path(document_url) - document_url);
     size_t len = strlen(path);
     while (len > 0 && path[len - 1] == '/')
         len--;
     bool is_absolute = strstr(path, "://") != NULL;
-    bool from_host =
-        origin_len < root_len && strncmp(path, from + origin_len, root_len - origin_len) == 0;
+    bool from_host = origin_len < root_len &&
+                     strncmp(path, document_url + origin_len, root_len - origin_len) == 0;
     size_t kept = from_host ? origin_len : root_len;
     if (is_absolute)
         kept = 0;
     bool needs_slash = !is_absolute && len > 0 && path[0] != '/';
-    int size = snprintf(base, FC_FETCH_URL_BYTES, "%.*s%s%.*s", (int)kept, from,
+    int size = snprintf(base, FC_FETCH_URL_BYTES, "%.*s%s%.*s", (int)kept, document_url,
                         needs_slash ? "/" : "", (int)len, path);
     return size > 0 && size < FC_FETCH_URL_BYTES;
 }
 
-bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url)
+bool fc_dataspace_lists_endpoint(const char *document_url, struct fc_span body, const char *url)
 {
     struct fc_json_value *response = NULL;
     size_t len = strcspn(url, "?#");
@@ -187,7 +193,7 @@ bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const ch
     for (size_t i = 0; i < fc_dsp_item_count(list) && !listed; i++) {
         char base[FC_FETCH_URL_BYTES];
         const char *path = text_in(fc_dsp_item(list, i), "path");
-        listed = path && base_of(from, path, base) && strlen(base) == len &&
+        listed = path && resolve_endpoint(document_url, path, base) && strlen(base) == len &&
                  strncmp(base, url, len) == 0;
     }
     fc_json_free(response);
@@ -204,7 +210,8 @@ static struct fc_span path_of(const char *url)
     return fc_span(path, len);
 }
 
-/* The part of an endpoint's path that is the same for all versions of one data space. */
+/* Returns an endpoint's path without the protocol version at its end. The rest identifies the data
+ * space: "/dsp/2025-1" and "/dsp/2024/1" both give "/dsp". */
 static struct fc_span data_space_of(const char *endpoint)
 {
     static const char *const older_versions[] = {"/2024/1", "/2025/1", "/v0.8"};
@@ -217,7 +224,9 @@ static struct fc_span data_space_of(const char *endpoint)
     return fc_span_head(path, fc_dsp_to_dcat_connector_len(text));
 }
 
-/* Whether the operator gave an endpoint below the version document, and not the whole connector. */
+/* Whether the operator gave one endpoint, and not the whole connector. `page` is the version
+ * document, and its `discovery_url` is what the operator entered. An endpoint lies below the folder
+ * that holds ".well-known". */
 static bool is_endpoint_given(const struct fc_source_page *page)
 {
     const struct fc_span document = path_of(page->url);
@@ -244,10 +253,11 @@ static bool read_endpoint(const struct fc_source_page *page, const struct fc_jso
         if (is_version(name, versions[i].name))
             out->version = &versions[i];
     return out->version && path && (!binding || strncasecmp(binding, "http", 4) == 0) &&
-           base_of(page->final_url, path, out->base);
+           resolve_endpoint(page->final_url, path, out->base);
 }
 
-/* The newest version in the data space that the operator gave, or else in any. */
+/* Chooses the endpoint with the newest supported version. If the operator gave an endpoint, only
+ * those of its data space are considered, and the given one wins a tie. */
 static void choose_endpoint(const struct fc_source_page *page, const struct fc_json_value *list,
                             struct endpoint *best)
 {
@@ -328,7 +338,8 @@ static void hash_dataset_id(const struct fc_json_value *dataset, char out[HASH_D
     fc_hex(hash.b, HASH_DIGITS / 2, out);
 }
 
-/* Connectors behind a proxy link to their internal host, so only the query is used. */
+/* Follows the Link header. Connectors behind a proxy link to their internal host. So if the link is
+ * a catalogue request, only its query is used, with this page's own URL. */
 static void link_from_header(const struct fc_source_page *page, const struct position *position,
                              const struct fc_source_link_sink *link_sink)
 {
@@ -365,7 +376,8 @@ static void link_by_offset(const struct fc_source_page *page, const struct fc_js
         add_link(link_sink, page->url, position->url_len, &next_position);
 }
 
-/* The endpoint of a nested catalogue that has no content of its own. */
+/* Returns the endpoint of a nested catalogue that has no content of its own, or else NULL. It comes
+ * from the catalogue's first service, or failing that, from its first distribution's. */
 static const char *remote_endpoint(const struct fc_json_value *catalogue)
 {
     const struct fc_json_value *service = fc_dsp_item(fc_dsp_member(catalogue, "service"), 0);
@@ -378,8 +390,8 @@ static const char *remote_endpoint(const struct fc_json_value *catalogue)
     return endpoint ? endpoint : fc_dsp_to_dcat_endpoint(service);
 }
 
-/* Adds links to the sub-catalogues at other connectors, unless `link_sink` is NULL. Returns how
- * many of them are beyond the limits. */
+/* Finds the sub-catalogues at other connectors, and adds links to those within the limits. Returns
+ * how many are beyond the limits. With a NULL `link_sink`, it only counts. */
 static size_t link_sub_catalogues(const struct fc_source_page *page,
                                   const struct fc_json_value *response,
                                   const struct position *position,
@@ -388,7 +400,7 @@ static size_t link_sub_catalogues(const struct fc_source_page *page,
     const struct fc_json_value *list = fc_dsp_member(response, "catalog");
     const struct position next_position = {.version = position->version,
                                            .depth = position->depth + 1};
-    size_t limit = position->depth < DEPTH_MAX ? ELSEWHERE_MAX : 0, found = 0;
+    size_t limit = position->depth < DEPTH_MAX ? SUB_CATALOGUES_MAX : 0, found = 0;
     for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
         char address[FC_FETCH_URL_BYTES];
         const char *endpoint = remote_endpoint(fc_dsp_item(list, i));
@@ -413,6 +425,7 @@ static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_so
     const struct position position = position_of(page->url);
     struct fc_json_value *response = NULL;
     char text[128];
+    /* A text search for the member "catalog", with any prefix, avoids parsing most pages again. */
     if (!fc_span_contains(page->body, "catalog\"") ||
         fc_json_parse(page->body, &response, NULL) != FC_OK)
         return;
@@ -420,7 +433,7 @@ static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_so
     fc_json_free(response);
     snprintf(text, sizeof text,
              "%zu sub-catalogues are not followed: the limits are %d on a page and %d levels",
-             count, ELSEWHERE_MAX, DEPTH_MAX);
+             count, SUB_CATALOGUES_MAX, DEPTH_MAX);
     if (count > 0)
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str("catalog"), fc_span_str(text));
@@ -467,6 +480,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     return err;
 }
 
+/* Some connectors invent new offer ids for every response. The first ids are saved and restored, so
+ * that unchanged datasets are not signed again. */
 static enum fc_err load_offer_ids(struct fc_catalogue *catalogue, const char *folder)
 {
     if (!catalogue->rdf)
@@ -486,6 +501,6 @@ const struct fc_harvester fc_dataspace_harvester = {.name = "dataspace",
                                                     .read = read_page,
                                                     .find_next_pages = next_pages,
                                                     .build_post_body = request_body,
-                                                    .missing_page_impact = impact_of_loss,
+                                                    .missing_page_impact = missing_page_impact,
                                                     .load_state = load_offer_ids,
                                                     .save_state = save_offer_ids};
