@@ -13,6 +13,7 @@
 #include "store/util/os/entropy.h"
 #include "store/util/os/file.h"
 
+/* the initial size of a view's LMDB map, which grows as needed */
 enum { FIRST_MAP_BYTES = 16 * 1024 * 1024 };
 
 /* Returns a view's path, which the caller frees, or NULL when out of memory. An empty name gives
@@ -55,6 +56,7 @@ enum fc_err fc_private_views_sweep(const struct fc_home *home)
     enum fc_err err = path ? fc_directory_list_if_any(path, "*", &views) : FC_E_NOMEM;
     for (size_t i = 0; i < views.count; i++) {
         const char *name = views.entries[i].name;
+        /* A view's folder has the name of its reading key, and those names have a fixed length. */
         bool is_view = strlen(name) == FC_READING_KEY_NAME_BYTES - 1;
         if (!is_view || fc_view_pool_has_key_file(home, name))
             continue;
@@ -254,6 +256,7 @@ enum fc_err fc_view_pool_load_keys(struct fc_private_views *views)
         return err;
 
     pthread_mutex_lock(&views->mutex);
+    /* Mark all views as gone. ensure_view then clears the mark for each key that still exists. */
     for (size_t i = 0; i < views->count; i++)
         views->list[i]->gone = true;
     for (size_t i = 0; i < keys.count && err == FC_OK; i++)
@@ -269,6 +272,7 @@ enum fc_err fc_view_pool_load_keys(struct fc_private_views *views)
 
 static void destroy_view(struct fc_private_views *views, struct fc_private_view *view)
 {
+    /* Clear the condition that a failed update of this view may have raised. */
     if (views->log)
         fc_board_withdraw(views->log->board, FC_CONDITION_TASK_FAILING, view->key.name);
     close_view(views, view);

@@ -1,5 +1,9 @@
-/* The list of private views, and which of them are open. "The writer" is the thread that writes the
- * public replica, and also updates the views. */
+/* The list of private views, and which of them are open. A private view is a local replica, in
+ * HOME/views, with the restricted offers that one reading key decrypts. The "pool" is struct
+ * fc_private_views.
+ *
+ * Any thread may read a view. Only "the writer", the thread that writes the public replica, updates
+ * views. */
 #ifndef FC_NODE_STATE_RESTRICTED_VIEW_POOL_H
 #define FC_NODE_STATE_RESTRICTED_VIEW_POOL_H
 
@@ -21,12 +25,17 @@ struct fc_private_view {
 
     /* Guarded by the pool's mutex. While there are users, `replica` and `readers` do not change. */
     struct fc_replica *replica; /* NULL while the view is closed */
-    struct fc_readers *readers;
+    struct fc_readers *readers; /* from which other threads open their read handles */
     struct fc_reader *spare[FC_PRIVATE_VIEW_SPARE_READERS]; /* idle readers, kept for reuse */
+    /* `users` counts those who have acquired the view, and not yet released it. */
     size_t spare_count, users;
     uint64_t last_read; /* the pool's `reads` when it was last read */
 
-    /* The rest belongs to the writer. view_update.c explains cycles, and feed_watch.h rounds. */
+    /* The rest belongs to the writer.
+     *
+     * Each change to a feed with encrypted entries gets a rising number, its "round"
+     * (feed_watch.h). A view catches up in "cycles", each of which visits all feeds that changed
+     * after `followed_round`. */
     uint64_t followed_round;   /* the round that the view has caught up with, or 0 */
     uint64_t cycle_round;      /* the round at which the current cycle began, or 0 between cycles */
     struct fc_hash cycle_next; /* the feed with which the cycle continues */
@@ -34,9 +43,11 @@ struct fc_private_view {
     bool needs_purge;          /* removed rows are still to be purged */
     bool index_incomplete;     /* the search index is being built or rebuilt */
     bool needs_reindex;        /* a rebuild of the search index is to be started */
-    bool has_offer_jobs;       /* store/derived/offers may have work to do */
-    uint64_t public_changes;   /* fc_offer_public_changes when that work last ran */
-    uint64_t entries;
+    /* its offers' attestations, or text from linked entries, may need an update */
+    bool has_offer_jobs;
+    uint64_t public_changes; /* the public replica's change counter at the last such update */
+    uint64_t entries;        /* the number of decrypted offers */
+    /* counts of the entries that are invalid or lack their content */
     struct fc_opened_totals totals;
     enum fc_err failure; /* the last error, until an update succeeds */
     uint64_t retry_us;   /* after a failure, when to try again */
@@ -53,13 +64,13 @@ struct fc_private_views {
 
     /* The rest belongs to the writer. */
     const struct fc_log *log;
-    struct fc_feed_watch watch;
-    bool watch_complete;    /* the watch has searched every feed once */
-    uint64_t keys_stamp;    /* fc_reading_keys_stamp at the last poll */
-    uint64_t next_poll_us;  /* when the key files are next polled */
-    uint64_t next_slice_us; /* when the next slice of work may start */
-    bool recheck_keys;      /* the last poll found a change or failed: read the keys again */
-    size_t turn;            /* the index of the view whose turn is next */
+    struct fc_feed_watch watch; /* finds the feeds with encrypted entries that have changed */
+    bool watch_complete;        /* the watch has searched every feed for such entries once */
+    uint64_t keys_stamp;        /* the modification time of keys/ at the last poll */
+    uint64_t next_poll_us;      /* when the key files are next polled */
+    uint64_t next_slice_us;     /* when the next slice of work may start */
+    bool recheck_keys;          /* the last poll found a change or failed: read the keys again */
+    size_t turn;                /* the index of the view whose turn is next */
 };
 
 /* Opens a view if necessary, and keeps it open until fc_view_pool_release. Only the writer may

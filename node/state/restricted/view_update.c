@@ -41,8 +41,9 @@ static bool is_behind(const struct fc_private_views *views, const struct fc_priv
     return view->followed_round < views->watch.round;
 }
 
-/* Whether the offers' linked text and attestations may need an update. They also depend on public
- * entries. */
+/* Whether the data that is derived from the view's offers may need an update. That data is their
+ * attestations, and the text that they take from the entries that they link to. Both also depend on
+ * public entries, so a change in the public replica counts too. */
 static bool may_have_offer_jobs(const struct fc_private_views *views,
                                 const struct fc_private_view *view)
 {
@@ -70,10 +71,12 @@ enum fc_err fc_view_read_counts(struct fc_private_view *view)
 
 /* Adds the feeds that the view has followed before to the watch. The view may hold offers of feeds
  * that lost their last encrypted entry while it was not being updated. */
-static enum fc_err watch_own_feeds(struct fc_private_views *views, struct fc_private_view *view)
+static enum fc_err watch_followed_feeds(struct fc_private_views *views,
+                                        struct fc_private_view *view)
 {
     struct fc_note_key key = fc_note_key(FC_OPENED_PROGRESS, NULL, NULL);
-    /* Walk the notes that share the key's first byte, their kind. */
+    /* The view has a bookkeeping row ("note") of kind FC_OPENED_PROGRESS for each such feed. The
+     * row's key is one byte for the kind, followed by the participant's id. */
     enum fc_err err = fc_note_next(view->replica, 1, &key);
     while (err == FC_OK) {
         struct fc_hash participant = fc_note_key_last(&key);
@@ -106,20 +109,23 @@ static enum fc_err visit_feeds(const struct fc_feed_watch *watch, struct fc_priv
     return FC_OK;
 }
 
-/* Does one slice of the current cycle, starting one if necessary. Needs the write transaction. */
+/* Does one slice of the current cycle, starting a cycle if necessary. Sets `*next` to the index of
+ * the feed to continue with. Setting `decryptor->changed` asks the caller to commit. Needs the
+ * write transaction. */
 static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_private_view *view,
                                   struct fc_view_slice *slice, size_t *next)
 {
-    struct fc_decryptor *opener = &slice->opener;
-    enum fc_err err = fc_opened_totals_get(view->replica, &opener->totals);
+    struct fc_decryptor *decryptor = &slice->opener;
+    enum fc_err err = fc_opened_totals_get(view->replica, &decryptor->totals);
     if (err == FC_E_MISSING && view->followed_round == 0) { /* a new view */
-        opener->changed = true;
+        decryptor->changed = true;
         err = FC_OK;
     }
 
+    /* `cycle_round` is 0 between cycles. Start a new one, at the first feed. */
     if (err == FC_OK && view->cycle_round == 0) {
         if (view->followed_round == 0)
-            err = watch_own_feeds(views, view);
+            err = watch_followed_feeds(views, view);
         view->cycle_round = views->watch.round;
         view->cycle_next = (struct fc_hash){{0}};
         view->cycle_incomplete = false;
@@ -127,23 +133,24 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
     if (err == FC_OK)
         err = visit_feeds(&views->watch, view, slice, next);
     /* Record when the new entries arrived, relative to the public ones. */
-    if (err == FC_OK && opener->changed)
-        err = fc_arrival_mark_view(view->replica, opener->source);
+    if (err == FC_OK && decryptor->changed)
+        err = fc_arrival_mark_view(view->replica, decryptor->source);
 
-    if (opener->changed)
+    if (decryptor->changed)
         view->needs_purge = true;
     const bool is_cycle_complete = *next == views->watch.count && !view->cycle_incomplete;
     /* Once the view has caught up, purge obsolete rows. `needs_purge` stays set while some are
      * left. */
     if (err == FC_OK && view->needs_purge && is_cycle_complete) {
-        opener->changed = true;
+        decryptor->changed = true;
         err = fc_replica_tidy(view->replica, PURGE_ROWS_PER_SLICE, &view->needs_purge);
     }
     if (err != FC_OK)
         return err;
-    return fc_opened_totals_put(view->replica, &opener->totals);
+    return fc_opened_totals_put(view->replica, &decryptor->totals);
 }
 
+/* Runs one slice in a write transaction of the view, and records how far the cycle has got. */
 static enum fc_err run_follow_transaction(struct fc_private_views *views,
                                           struct fc_private_view *view, uint64_t deadline_us)
 {
@@ -203,6 +210,7 @@ static bool is_past_deadline(void *deadline_us)
     return fc_clock_mono_us() >= *(const uint64_t *)deadline_us;
 }
 
+/* Recomputes the attestations and linked text of as many offers as the deadline allows. */
 static enum fc_err update_offers(struct fc_private_views *views, struct fc_private_view *view,
                                  uint64_t deadline_us)
 {
@@ -220,13 +228,13 @@ static enum fc_err update_offers(struct fc_private_views *views, struct fc_priva
 static enum fc_err update_view(struct fc_private_views *views, struct fc_private_view *view,
                                uint64_t deadline_us)
 {
-    /* Only a view that has not caught up yet may be created. If another is missing, it is
-     * damaged. */
+    /* Create a missing store only if the view has never caught up. Otherwise its absence counts as
+     * damage. */
     enum fc_err err = fc_view_pool_acquire(views, view, view->followed_round == 0);
     if (err != FC_OK)
         return err;
 
-    /* lends the view the source's ledger and thesaurus */
+    /* A view has no ledger or thesaurus, and borrows those of the public replica. */
     fc_derived_attach(view->replica, views->watch.source);
     if (is_behind(views, view) || view->needs_purge)
         err = run_follow_transaction(views, view, deadline_us);
@@ -275,7 +283,7 @@ enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_vie
         err = reset_damaged_view(views, view);
     else
         err = update_view(views, view, deadline_us);
-    if (err == FC_E_MAP_FULL) /* the map has grown, and the next update tries again */
+    if (err == FC_E_MAP_FULL) /* LMDB's map has now grown, and the next update tries again */
         return FC_OK;
     if (err == FC_E_AGAIN) /* readers must leave first */
         return err;

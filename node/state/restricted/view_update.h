@@ -1,4 +1,5 @@
-/* Updating one private view, a transaction at a time, on the writer's thread. */
+/* Updates one private view, which is a local replica with the restricted offers that one reading
+ * key decrypts. All updates run on the thread that writes the public replica. */
 #ifndef FC_NODE_STATE_RESTRICTED_VIEW_UPDATE_H
 #define FC_NODE_STATE_RESTRICTED_VIEW_UPDATE_H
 
@@ -8,10 +9,12 @@
 bool fc_view_error_is_damage(enum fc_err err);
 bool fc_view_needs_update(const struct fc_private_views *views, const struct fc_private_view *view);
 
-/* Does the next piece of work on a view, until about the deadline. The watch must have been updated
- * since the source last changed. A damaged view is deleted, which does not count as a failure.
- * Returns FC_E_AGAIN if readers still use a damaged view. Other errors are also logged, and kept in
- * `view->failure`. */
+/* Does the next piece of work on a view, until about the deadline. The caller must have updated
+ * `views->watch`, which tracks the changed feeds, since the public replica last changed.
+ *
+ * A damaged view is deleted so that later calls rebuild it, which does not count as a failure.
+ * Returns FC_E_AGAIN if readers still use the damaged view. Other errors are also logged, and kept
+ * in `view->failure`. */
 FC_MUST_USE enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_view *view,
                                        uint64_t deadline_us);
 

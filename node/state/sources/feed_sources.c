@@ -29,7 +29,8 @@ static enum fc_err find_key_name(const struct fc_home *home, const struct fc_key
     return err;
 }
 
-/* Drops the sources that publish with another key. One without a key name uses the operator's. */
+/* Drops the sources that publish with another feed key. A source's `as` is the name of its feed
+ * key, and is empty for the operator's. */
 static enum fc_err filter_by_key_name(const struct fc_home *home, struct fc_feed_sources *sources)
 {
     struct fc_config *config = NULL;
@@ -47,7 +48,8 @@ static enum fc_err filter_by_key_name(const struct fc_home *home, struct fc_feed
     return err;
 }
 
-static enum fc_err read_keys(const struct fc_home *home, struct fc_feed_sources *sources)
+static enum fc_err read_entry_key_hashes(const struct fc_home *home,
+                                         struct fc_feed_sources *sources)
 {
     sources->keys = calloc(sources->count + 1, sizeof *sources->keys);
     enum fc_err err = sources->keys ? FC_OK : FC_E_NOMEM;
@@ -73,7 +75,7 @@ enum fc_err fc_feed_sources_read(const struct fc_home *home, const struct fc_key
     if (err == FC_OK)
         err = filter_by_key_name(home, sources);
     if (err == FC_OK && with_keys)
-        err = read_keys(home, sources);
+        err = read_entry_key_hashes(home, sources);
     if (err != FC_OK)
         fc_feed_sources_finish(sources);
     return err;

@@ -1,7 +1,14 @@
-/* Harvester interface, one per source protocol: recognises a response, parses its pages and finds
- * the next ones. Each harvester is a constant defined next to its format;
- * node/ingest/harvesters/harvesters.c lists them. A harvester never deletes: it reports totals,
- * records and deletions in the catalogue's inventory (node/formats/dcat_import/inventory.h). */
+/* The interface of a harvester, which implements one source protocol. Each harvester is a constant
+ * defined next to its format, and node/ingest/harvesters/harvesters.c lists them.
+ *
+ * In this file, a "page" is one HTTP response of the source, and a "record" is the source's
+ * description of one dataset or service. A harvest first crawls: it downloads pages, and the
+ * harvester finds the URLs of further ones. The harvester then reads all pages into the
+ * "catalogue", a collection of RDF statements from which the entries are made.
+ *
+ * A harvester never deletes entries. It only reports the source's totals, records and deletions in
+ * the catalogue's "inventory" (node/formats/dcat_import/inventory.h), which is used to tell deleted
+ * entries from missed ones. */
 #ifndef FC_NODE_STATE_SOURCES_HARVESTER_H
 #define FC_NODE_STATE_SOURCES_HARVESTER_H
 
@@ -31,8 +38,8 @@ enum fc_source_page_impact {
     FC_SOURCE_PAGE_REQUIRED, /* the harvest fails without it */
     FC_SOURCE_PAGE_PARTIAL,  /* the rest of the catalogue is usable */
     FC_SOURCE_PAGE_OPTIONAL, /* nothing is missing: the page's existence was only a guess */
-    /* One document among others: if it is gone it is deleted, and while it is unavailable or
-     * invalid its entry is left unchanged. */
+    /* The page is the document of one entry. If the page is gone, the entry is deleted. While it is
+     * unavailable or invalid, the entry is left unchanged. */
     FC_SOURCE_PAGE_DOCUMENT,
     /* A document that the catalogue lists: after any failure its last copy is used, so a source
      * with such pages keeps all bodies. Its URL is not rewritten. */
@@ -62,9 +69,9 @@ struct fc_harvester {
      * records in the inventory. After the crawl it is called again to convert them. */
     void (*find_next_pages)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                             const struct fc_source_link_sink *leads);
-    /* For pages that form a history: reduces them to the current state, after all were read and
-     * before their graphs are merged. NULL if the pages already are the catalogue. Fails with
-     * FC_E_BOUND or FC_E_NOMEM. */
+    /* For sources whose pages are a history of changes: reduces the history to the current state.
+     * It is called after all pages were read, and before their graphs are merged. NULL for other
+     * sources. Fails with FC_E_BOUND or FC_E_NOMEM. */
     enum fc_err (*reduce_history)(struct fc_catalogue *catalogue);
 
     /* The remaining members are optional. */
@@ -106,9 +113,13 @@ struct fc_harvester {
      * the inventory. A full harvest still runs the first time, once a day, and while entries are
      * missing. Cannot be combined with `keeps_pages`. */
     bool (*changes_url)(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES]);
-    /* Writes the URL of an entry's record, which answers a GET with 200, or with 404 or 410 once
-     * the record is gone. Returns false if there is none. The URL is used only if it is on the
-     * source's own host. By default, it is the entry's key. */
+    /* The last four members serve to check whether a record that a harvest did not find was really
+     * deleted.
+     *
+     * Given the source's `url` and an entry's `key`, this writes the URL of the entry's record.
+     * That URL answers a GET with 200, or with 404 or 410 once the record is gone. Returns false if
+     * there is none. The URL is used only if it is on the source's own host. By default, it is the
+     * entry's key. */
     bool (*record_url)(const char *url, const char *key, char out[FC_FETCH_URL_BYTES]);
     /* Whether the response from a record's URL says that it is gone. Replaces the check of the
      * status. */
@@ -116,8 +127,8 @@ struct fc_harvester {
     /* Whether a successful response from a record's URL holds the live record. A web page never
      * does. */
     bool (*is_live)(const struct fc_source_page *page);
-    /* Required with `is_live`: whether the source's URL selects records, so that a live one may
-     * have left it. */
+    /* Required with `is_live`. Whether the source's URL selects only some of the server's records.
+     * If so, a record that still exists may no longer belong to the source. */
     bool (*is_filtered)(const char *url);
 };
 

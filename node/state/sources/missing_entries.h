@@ -1,5 +1,6 @@
-/* Reports the entries that are missing from a source but were kept, as JSON and as text. Their keys
- * are stored only in the harvest report's lists, which erasure empties. */
+/* Reports the entries that a harvest no longer found in their source but did not delete, as JSON
+ * and as text. Their keys are stored only in the harvest report, from which `fedcat erase` removes
+ * them. */
 #ifndef FC_NODE_STATE_SOURCES_MISSING_ENTRIES_H
 #define FC_NODE_STATE_SOURCES_MISSING_ENTRIES_H
 

@@ -10,7 +10,9 @@
 #define FC_SOURCE_RESTRICTED_KEYS "restricted_keys" /* published to the source's group */
 #define FC_SOURCE_BACKUP_KEYS     "backup_keys" /* possibly the source's at the time of a backup */
 
-/* node/ingest/harvest/ownership.h explains these two. */
+/* Claimed keys are those that the source has reserved before publishing, so that they are still its
+ * own after an interruption. Foreign keys are those that it lists but must not overwrite, because
+ * they were published in another way. See node/ingest/harvest/ownership.h. */
 #define FC_SOURCE_CLAIMED_KEYS "claimed_keys"
 #define FC_SOURCE_FOREIGN_KEYS "foreign_keys"
 

@@ -23,8 +23,13 @@ enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
     return fc_state_file_load(fc_source_path(home, name, file_name), REPORT_BYTES_MAX, report);
 }
 
-/* Copies a harvest's members other than its lists. If `erased` is not NULL, the lists are written
- * empty instead of being left out, and `*erased` is set if one of them had items. */
+/* Copies a harvest's JSON object without the contents of its lists, which quote keys and values.
+ * There are two uses.
+ *
+ * To shorten an earlier harvest, pass NULL for `erased`. The lists are then left out.
+ *
+ * To erase a report, pass a flag. The lists are then written empty. If any of them had items,
+ * `*erased` is set and the object is marked with "details_erased". */
 static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *harvest,
                               bool *erased)
 {
@@ -63,13 +68,14 @@ enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
     struct fc_json_value *value;
     struct fc_json *json = fc_json_create();
     enum fc_err err = fc_source_load_report(home, name, &value);
+    /* If the old report is missing, too large or damaged, start a new one. */
     if (err == FC_E_MISSING || err == FC_E_BOUND || err == FC_E_JSON)
         err = FC_OK;
 
     const struct fc_json_value *list = fc_json_get(value, "harvests");
     fc_json_object(json, NULL);
     fc_json_array(json, "harvests");
-    fc_json_made(json, NULL, harvest);
+    fc_json_made(json, NULL, harvest); /* inserts serialised JSON */
     for (size_t i = 0; i < fc_json_count(list) && i < FC_SOURCE_REPORTS - 1 && err == FC_OK; i++)
         err = put_counts(json, fc_json_at(list, i), NULL);
     fc_json_end(json);

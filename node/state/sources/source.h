@@ -1,10 +1,13 @@
-/* Harvest sources: external catalogues that this node mirrors, each with a folder in its home:
+/* Harvest sources: external catalogues that this node mirrors. Each has a folder,
+ * HOME/sources/NAME, with three main files. source.json has the configuration (fedcat source add).
+ * state.json has the state that each harvest writes. report.json has the results and errors of
+ * recent harvests, newest first. All state is in files, so the running node, its API and commands
+ * see the same.
  *
- *     sources/NAME/source.json   configuration (fedcat source add)
- *     sources/NAME/state.json    state, written by each harvest
- *     sources/NAME/report.json   results and errors of recent harvests, newest first
- *
- * All state is in these files, so the running node, its API and commands see the same. */
+ * A source may have a credential, a token or password, with which its server shows more than it
+ * shows to the public. The source's access mode says what becomes of those non-public records. They
+ * may be held back, published to everyone, or published as restricted offers to one group, "the
+ * source's group". */
 #ifndef FC_NODE_STATE_SOURCES_SOURCE_H
 #define FC_NODE_STATE_SOURCES_SOURCE_H
 
@@ -75,17 +78,17 @@ enum fc_source_access {
 #undef FC_SOURCE_ACCESS_ENUM
 };
 
-/* What a source may do against its operator's wishes if its settings are from a backup. */
+/* A source that was restored from a backup has the settings of that time, which its operator may
+ * have changed since. These flags name the harm that harvesting with the old settings may do. */
 enum fc_restore_risk {
-    FC_RISK_DISCLOSURE = 1,  /* publish in the clear what is restricted now */
-    FC_RISK_OTHER_GROUP = 2, /* publish to its old group what has another one now */
+    FC_RISK_DISCLOSURE = 1,  /* publish to everyone entries that have since been restricted */
+    FC_RISK_OTHER_GROUP = 2, /* publish to the old group entries that now have another group */
     FC_RISK_DELETED = 4,     /* bring back deleted entries */
     FC_RISKS_ALL = 7,
 };
 
-/* A restored source has the settings of the backup, which its operator may have changed since. So
- * it is checked for the risks above, and may be paused. All zero if the settings are not from a
- * backup, or have been checked. */
+/* The state of a restored source, which is checked for the risks above, and may be paused because
+ * of them. All zero if the settings are not from a backup, or have been checked. */
 struct fc_source_restored {
     bool needs_check;
     bool resumes_itself;     /* it is paused only until a harvest has found no risk */
@@ -108,17 +111,19 @@ struct fc_source {
     uint64_t every_ms; /* the harvest interval */
     bool paused;
     bool any_address; /* it may be on this machine or in a private network */
-    /* It was added in the browser (node/ingest/harvest/provider_source.c); while `kind` is empty,
-     * its catalogue has not been found. */
+    /* Set if a participant added the source in the browser (node/ingest/harvest/provider_source.c).
+     * For such a source, an empty `kind` means that its catalogue has not been found yet. */
     bool provider_added;
     /* The path of a file with the access token, or empty. */
     char token_file[FC_SOURCE_URL_BYTES_MAX + 1];
     /* The Authorization header for the user and password in its URL. A token file takes
      * precedence. */
     char login[FC_LOGIN_BYTES];
-    struct fc_token_supply token; /* if set, takes precedence over both */
+    /* a command or service that issues tokens; takes precedence over both */
+    struct fc_token_supply token;
     enum fc_source_access access;
-    bool publishes_marked_rows; /* --public: also a sheet's rows that are marked as restricted */
+    /* --public: also publish the spreadsheet rows that are marked as restricted */
+    bool publishes_marked_rows;
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* see fc_source_group */
     struct fc_source_restored restored;
 
@@ -137,10 +142,13 @@ struct fc_source {
  * not the files. */
 void fc_source_pause(struct fc_source *source);
 
-/* If a restore has paused the source, this accepts the risks that were given as the reason. */
+/* Resumes the source. If a restore had paused it, the risks in the pause's reason count as
+ * accepted. */
 void fc_source_resume(struct fc_source *source);
 
-/* Call it when the operator has stated the audience of a restored source again. */
+/* Records that the operator has stated again who may read a restored source: everyone if
+ * `is_public`, and otherwise a group. This accepts the corresponding risk, and ends a pause that
+ * the restore caused. */
 void fc_source_confirm_audience(struct fc_source *source, bool is_public);
 
 bool fc_source_has_credential(const struct fc_source *source);
@@ -181,17 +189,17 @@ FC_MUST_USE enum fc_err fc_source_remove(const struct fc_home *home, const char 
  * memory. */
 char *fc_source_path(const struct fc_home *home, const char *name, const char *file);
 
-/* Names appear in logs and metrics, so a restricted source is named after this in place of its
- * URL. */
+/* A source is normally named after its URL's host. Names appear in logs and metrics, so a
+ * restricted source is named after this text instead. */
 #define FC_SOURCE_UNNAMED "restricted"
 
 /* Derives an unused source name from a URL, such as "data.example" or "data.example-2". */
 FC_MUST_USE enum fc_err fc_source_choose_name(const struct fc_home *home, const char *url,
                                               char name[FC_HOME_NAME_BYTES_MAX + 1]);
 
-/* When the next harvest is due after one that ended at `now_ms`. Failures are retried sooner than
- * usual, with exponential backoff, but not before the `retry_ms` that the server requested, which
- * counts up to a day. */
+/* Returns when the next harvest is due, after one that ended at `now_ms`. Failures are retried with
+ * exponential backoff. `retry_ms` is the delay that the server requested, or 0. It is honoured up
+ * to a day. */
 uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms);
 
 /* Copies a URL without its user name and password, so that it may be shown. Returns `out`. */
