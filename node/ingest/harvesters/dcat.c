@@ -1,5 +1,8 @@
-/* Harvester for DCAT catalogues in any syntax, including paged ones, as portals serve them, and for
- * catalogue files in the formats that have a converter. */
+/* Harvester for DCAT catalogues in any syntax, including paged ones, as portals serve them. It also
+ * reads catalogue files in the other formats that have a converter.
+ *
+ * Some catalogues only list the URLs of their datasets. Each such "listed document" is crawled as a
+ * further page, and joined to the catalogue at the end (listed_documents.h). */
 #include <string.h>
 
 #include "node/formats/convert/json_map/skim.h"
@@ -27,7 +30,8 @@ static const char *const conventional_paths[] = {
     FC_DKAN_PACKAGES,
     NULL};
 
-/* With a remote context, a catalogue need not mention DCAT at all. */
+/* Whether the JSON-LD refers to a context by URL, other than schema.org's. Such a catalogue need
+ * not mention DCAT at all. */
 static bool has_remote_context(struct fc_span body)
 {
     const uint8_t *brace = memchr(body.data, '{', body.len);
@@ -67,6 +71,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     const struct fc_file_format format = {.otherwise = syntax};
     const struct fc_listing_size before = fc_listing_size(catalogue->rdf);
     enum fc_err err = fc_catalogue_file_add(catalogue, &file, &format, &parse_error);
+    /* For a listed document, note which dataset the newly added statements describe. */
     if (err == FC_OK && fc_listing_is_document(page->url)) {
         err = fc_listing_record_document(catalogue->rdf, before, page->url);
         if (err == FC_E_FORMAT)
@@ -95,19 +100,23 @@ static void add_page(void *ctx, const char *address)
     paging->link_sink->add(paging->link_sink->ctx, address);
 }
 
+/* Reports the catalogue's next pages, and then the documents that this page lists. */
 static void next_pages(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                        const struct fc_source_link_sink *link_sink)
 {
     struct paging paging = {link_sink, false};
     if (!fc_listing_is_document(page->url))
         fc_dcat_paging_next(catalogue->rdf, page, &(struct fc_source_link_sink){&paging, add_page});
+    /* The last page of a paged catalogue has no next link, but shows its paging by a Hydra type. */
     bool paged = paging.paged ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PagedCollection") != FC_RDF_NONE ||
                  fc_rdf_find_iri(catalogue->rdf, FC_HYDRA "PartialCollectionView") != FC_RDF_NONE;
     fc_listing_report_documents(catalogue->rdf, page, paged, link_sink);
 }
 
-static enum fc_source_page_impact impact_of_loss(const char *url)
+/* If a listed document is unavailable, its last copy is used. Without any other page, the harvest
+ * is partial. */
+static enum fc_source_page_impact missing_page_impact(const char *url)
 {
     return fc_listing_is_document(url) ? FC_SOURCE_PAGE_LISTED : FC_SOURCE_PAGE_PARTIAL;
 }
@@ -118,4 +127,4 @@ const struct fc_harvester fc_dcat_harvester = {.name = "dcat",
                                                .read = read_page,
                                                .find_next_pages = next_pages,
                                                .reduce_history = fc_listing_resolve,
-                                               .missing_page_impact = impact_of_loss};
+                                               .missing_page_impact = missing_page_impact};

@@ -11,12 +11,12 @@
 #include "store/rdf/graph/rdf.h"
 #include "store/util/url.h"
 
-enum { PIVEAU_PAGE = 100 }; /* its default limit */
+enum { PIVEAU_PAGE = 100 }; /* the default page size of the portal software piveau */
 
 struct page_links {
     const struct fc_source_page *page;
     const struct fc_source_link_sink *link_sink;
-    bool linked;
+    bool linked; /* the page has a link to a next page */
 };
 
 /* Adds the page's own URL, with another value for one parameter. */
@@ -29,6 +29,7 @@ static void link_with_parameter(const struct page_links *paging, const char *nam
         paging->link_sink->add(paging->link_sink->ctx, url);
 }
 
+/* Returns the last segment of the URL's path, with its leading slash. */
 static struct fc_span file_name(const char *url)
 {
     size_t len = strcspn(url, "?#");
@@ -36,8 +37,11 @@ static struct fc_span file_name(const char *url)
     return slash ? fc_span(slash, (size_t)(url + len - slash)) : fc_span(url, 0);
 }
 
-/* CKAN's DCAT extension repeats a filter in its links without encoding it, and builds them from a
- * configured address that may lack the portal's path. Only their page number is reliable. */
+/* Whether a link on the page `from` seems to come from CKAN's DCAT extension: both name the same
+ * file "catalog.*", and the link has only that extension's parameters.
+ *
+ * Only the page number of such a link is reliable. The extension repeats a filter without encoding
+ * it, and builds the link from a configured address that may lack the portal's path. */
 static bool is_ckan_link(const char *from, const char *link)
 {
     static const char *const known[] = {"page", "q", "fq", "modified_since", "profiles", NULL};
@@ -64,8 +68,8 @@ static uint64_t query_number(const char *url, const char *name, uint64_t fallbac
     return fc_url_query_get(url, name, value) ? strtoull(value, NULL, 10) : fallback;
 }
 
-/* piveau lists the datasets of a catalogue by offset and limit, and need not link to further pages.
- * Its list ends with an empty page. */
+/* Whether this is a page from piveau that has datasets but no Hydra paging. piveau lists datasets
+ * by offset and limit, and need not link to further pages. Its list ends with an empty page. */
 static bool is_piveau_page(const struct fc_rdf *rdf, const char *url)
 {
     char type[FC_FETCH_URL_BYTES];

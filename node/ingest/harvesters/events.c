@@ -21,18 +21,20 @@ static const char list_path[] = "credentials-events";
 static const char *const conventional_paths[] = {"v2/credentials-events", "credentials-events",
                                                  NULL};
 
-/* URL fragments, which are not sent, carry the hash from the event: #sha256:<64 digits> for the raw
- * bytes, #jcs:<64 digits> for their canonical form. */
+/* When a credential's URL is queued, the hash that its event announced is appended as a fragment,
+ * which is not sent. "#sha256:" precedes a hash of the raw bytes, and "#jcs:" one of the canonical
+ * JSON. The index here is the value of `canonical` in struct fc_ces_pointer. */
 static const char *const hash_prefixes[] = {"#sha256:", "#jcs:"};
-enum { DIGITS = 64 };
+enum { HASH_DIGITS = 64 };
 
 static bool parse_hash_fragment(const char *url, struct fc_ces_pointer *pointer, size_t *url_len)
 {
     const char *fragment = strrchr(url, '#');
     for (size_t i = 0; fragment && i < 2; i++) {
         size_t len = strlen(hash_prefixes[i]);
-        if (strncmp(fragment, hash_prefixes[i], len) == 0 && strlen(fragment + len) == DIGITS &&
-            fc_unhex(fragment + len, pointer->sha256.b, DIGITS / 2) == FC_OK) {
+        if (strncmp(fragment, hash_prefixes[i], len) == 0 &&
+            strlen(fragment + len) == HASH_DIGITS &&
+            fc_unhex(fragment + len, pointer->sha256.b, HASH_DIGITS / 2) == FC_OK) {
             pointer->canonical = i == 1;
             *url_len = (size_t)(fragment - url);
             return true;
@@ -50,18 +52,20 @@ static bool is_credential_url(const char *url)
 
 /* -- pages ------------------------------------------------------------------------------------- */
 
+/* A list is a JSON array of CloudEvents, which have a "specversion". An empty array counts only if
+ * the URL names the list. */
 static bool recognises(const struct fc_source_page *page)
 {
     struct fc_json_value *list = NULL;
-    bool named = strstr(page->url, list_path) != NULL;
-    bool may_be_list = named || memmem(page->body.data, page->body.len, "specversion", 11);
+    bool url_names_list = strstr(page->url, list_path) != NULL;
+    bool may_be_list = url_names_list || memmem(page->body.data, page->body.len, "specversion", 11);
     if (!may_be_list || fc_json_parse(page->body, &list, NULL) != FC_OK)
         return false;
     bool is_list = false;
     if (fc_json_kind(list) == FC_JSON_ARRAY && fc_json_count(list) > 0)
         is_list = fc_json_get_text(fc_json_at(list, 0), "specversion") != NULL;
     else if (fc_json_kind(list) == FC_JSON_ARRAY)
-        is_list = named;
+        is_list = url_names_list;
     fc_json_free(list);
     return is_list;
 }
@@ -80,9 +84,9 @@ static void link_next_page(const char *url, const char *last,
 static enum fc_err link_credential(void *ctx, const char *id, const struct fc_ces_pointer *pointer)
 {
     const struct fc_source_link_sink *link_sink = ctx;
-    char url[FC_FETCH_URL_BYTES], digits[DIGITS + 1];
+    char url[FC_FETCH_URL_BYTES], digits[HASH_DIGITS + 1];
     (void)id;
-    fc_hex(pointer->sha256.b, DIGITS / 2, digits);
+    fc_hex(pointer->sha256.b, HASH_DIGITS / 2, digits);
     int len = snprintf(url, sizeof url, "%s%s%s", pointer->iri, hash_prefixes[pointer->canonical],
                        digits);
     if (len > 0 && (size_t)len < sizeof url)
@@ -112,13 +116,16 @@ static enum fc_err request_body(const char *url, struct fc_buf *body)
     return FC_OK;
 }
 
-static enum fc_source_page_impact impact_of_loss(const char *url)
+/* An unavailable credential affects only its own entry. An unavailable page of the list makes the
+ * harvest partial. */
+static enum fc_source_page_impact missing_page_impact(const char *url)
 {
     return is_credential_url(url) ? FC_SOURCE_PAGE_DOCUMENT : FC_SOURCE_PAGE_PARTIAL;
 }
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
+/* Returns the name of an event in diagnostics. */
 static const char *place_of(const char *id)
 {
     return id ? id : "an event without an id";
@@ -149,8 +156,9 @@ static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_s
     return err;
 }
 
-/* Reads a page of events, or a referenced credential. If a credential was announced again, its hash
- * has changed, so matching any one of the announced hashes is enough. */
+/* Reads a page of events, or a referenced credential, which must match the hash in its URL. A
+ * credential that was changed and announced again is queued once for each hash. Only the current
+ * hash matches, and that is enough. */
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              struct fc_error *error)
 {
@@ -174,6 +182,6 @@ const struct fc_harvester fc_events_harvester = {.name = "events",
                                                  .read = read_page,
                                                  .find_next_pages = next_pages,
                                                  .build_post_body = request_body,
-                                                 .missing_page_impact = impact_of_loss,
+                                                 .missing_page_impact = missing_page_impact,
                                                  .keeps_pages = true,
                                                  .publishes_documents = true};

@@ -11,6 +11,7 @@ enum { TIMEOUT_MS = 60 * 1000, PLACE_BYTES = FC_FOLLOW_ID_BYTES_MAX + 16 };
 struct fc_follow {
     struct fc_follow_setup setup;
     struct fc_follow_position position;
+    /* The HTTP clients for the list of events, and for the documents that events refer to. */
     struct fc_fetch *pages, *documents;
     struct fc_error *error; /* of the current step */
 };
@@ -42,8 +43,9 @@ enum fc_err fc_follow_create(const struct fc_follow_setup *setup, struct fc_foll
     if (!created)
         return FC_E_NOMEM;
 
-    /* The saved position notes which options were missing for skipped events, and rewinds if they
-     * are given now. --any-address matters only together with --pointers. */
+    /* An earlier run may have skipped events because --pointers or --any-address was not given.
+     * Loading the position rewinds to those events if the option is given now. --any-address
+     * matters only together with --pointers. */
     unsigned options = FC_FOLLOW_POINTERS | (setup->any_address ? FC_FOLLOW_ANY_ADDRESS : 0);
     created->setup = *setup;
     created->position = (struct fc_follow_position){
@@ -109,6 +111,8 @@ static enum fc_err deliver_document(void *ctx, const char *id, struct fc_span by
     return follow->setup.document(follow->setup.ctx, place_of(id, place), bytes);
 }
 
+/* Called for an event that only has the URLs of its credentials. If those are not to be fetched,
+ * records and reports that the event is skipped. */
 static bool wants_pointers(void *ctx, const char *id)
 {
     struct fc_follow *follow = ctx;
@@ -142,13 +146,15 @@ static enum fc_err download_document(struct fc_follow *follow, const struct fc_c
                         "the server responded with status %u", status);
 }
 
-/* An unavailable document ends the page, which is read again until the retry period is over. */
+/* Handles a temporarily unavailable document. During the retry period, returns FC_E_AGAIN, so that
+ * the whole page is read again later. After that period, skips the document. */
 static enum fc_err wait_or_skip(struct fc_follow *follow, const char *id, const char *iri,
                                 const char *why)
 {
     struct fc_follow_position *position = &follow->position;
     char text[380];
     uint64_t now_ms = fc_clock_wall_ms();
+    /* Start the period at the first failure, and again if the clock was set back. */
     if (position->waiting_since_ms == 0 || position->waiting_since_ms > now_ms) {
         position->waiting_since_ms = now_ms;
         enum fc_err err = fc_follow_position_save(position);

@@ -22,13 +22,17 @@ struct fc_follow_setup {
     struct fc_crawl_credential *credential; /* for the list of events; NULL: none */
     bool pointers;                          /* fetch the documents that v1 events refer to */
     bool any_address;                       /* also from this machine and private networks */
-    uint64_t patience_ms; /* how long a page waits for a temporarily unavailable document */
+    /* How long to retry a temporarily unavailable document before skipping it. The position does
+     * not advance meanwhile. */
+    uint64_t patience_ms;
     void *ctx;
-    /* Receives a document. After an error, the page is read again. */
+    /* Receives a document. `place` names its event, for messages. After an error, the page is read
+     * again. */
     enum fc_err (*document)(void *ctx, const char *place, struct fc_span bytes);
     /* Reports an event or a reference that is skipped. */
     void (*skip)(void *ctx, const char *place, const char *text);
-    /* Ends a page: FC_OK once all its documents are durable. */
+    /* Called at the end of each page. It must return FC_OK only once all of the page's documents
+     * are stored durably, because the position is then saved. */
     enum fc_err (*page)(void *ctx);
 };
 
@@ -40,10 +44,11 @@ FC_MUST_USE enum fc_err fc_follow_create(const struct fc_follow_setup *setup,
                                          struct fc_follow **follow);
 void fc_follow_destroy(struct fc_follow *follow); /* NULL is fine */
 
-/* Reads the next page and saves the position; `*events` is 0 if nothing is new. Returns FC_E_STALE
- * if the service no longer knows the last event, so the next page is its first; FC_E_AGAIN if the
- * service or a document is temporarily unavailable; FC_E_DENIED, FC_E_IO, FC_E_BOUND, FC_E_FORMAT;
- * each with a message in `error`. Returns the errors of the setup's functions. */
+/* Reads the next page and saves the position. `*events` is 0 if nothing is new. Returns the errors
+ * of the setup's callbacks, or one of these with a message in `error`:
+ * - FC_E_STALE if the service no longer knows the last event. The next call starts over.
+ * - FC_E_AGAIN if the service or a document is temporarily unavailable.
+ * - FC_E_DENIED, FC_E_IO, FC_E_BOUND or FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events,
                                        struct fc_error *error);
 

@@ -5,15 +5,17 @@
 
 #include "node/state/home/home.h"
 
-enum { FC_FOLLOW_ID_BYTES_MAX = 512 };                      /* of an event */
-enum { FC_FOLLOW_POINTERS = 1, FC_FOLLOW_ANY_ADDRESS = 2 }; /* options, as saved in the file */
+enum { FC_FOLLOW_ID_BYTES_MAX = 512 }; /* of an event */
+/* Bits for the command's options --pointers and --any-address. Their values are saved in the
+ * file. */
+enum { FC_FOLLOW_POINTERS = 1, FC_FOLLOW_ANY_ADDRESS = 2 };
 
 struct fc_follow_position {
     /* What is followed; set by the caller. */
     const char *url, *type; /* `type` is NULL for events of any type */
     const struct fc_hash *participant;
 
-    char *path;
+    char *path;                               /* of the file; set by fc_follow_position_load */
     char last_id[FC_FOLLOW_ID_BYTES_MAX + 1]; /* the last event that was read; "": none */
     /* Since when the next page has been waiting for an unavailable document; 0 if it is not. */
     uint64_t waiting_since_ms;
@@ -23,8 +25,9 @@ struct fc_follow_position {
     char skipped_after_id[FC_FOLLOW_ID_BYTES_MAX + 1];
 };
 
-/* Loads the position, and rewinds it to the events that were skipped for lack of one of the
- * `options`. Returns FC_E_FORMAT if the file is damaged; file errors. Free `path` in any case. */
+/* Loads the position. `options` are those given for this run. If an earlier run skipped events for
+ * lack of one of them, the position is rewound to those events. Returns FC_E_FORMAT if the file is
+ * damaged, or file errors. Free `path` in any case. */
 FC_MUST_USE enum fc_err fc_follow_position_load(struct fc_follow_position *position,
                                                 const struct fc_home *home, unsigned options);
 FC_MUST_USE enum fc_err fc_follow_position_save(const struct fc_follow_position *position);

@@ -23,7 +23,8 @@ extern const struct fc_harvester fc_ldes_harvester;        /* ldes_source.c */
 extern const struct fc_harvester fc_ckan_harvester;        /* ckan.c */
 extern const struct fc_harvester fc_ogc_records_harvester; /* ogc_records.c */
 
-/* Whether a connector's version document, fetched from `from`, lists `url` for some version. */
+/* Whether `url` is one of the endpoints in a dataspace connector's version document. `body` is that
+ * document, and `from` is the URL that it was fetched from. */
 bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url);
 
 #endif

@@ -1,4 +1,5 @@
-/* Harvester for Linked Data Event Streams (node/state/sources/harvester.h). */
+/* Harvester for Linked Data Event Streams (LDES). A stream is a history of changes, whose pages are
+ * linked as a tree. All pages are read, and then reduced to the latest state of each resource. */
 #include "node/ingest/harvesters/harvesters.h"
 
 #include <string.h>
@@ -9,7 +10,8 @@
 
 static const char *const conventional_paths[] = {NULL}; /* no conventional paths */
 
-/* A name with the media type's file extension, for servers whose URLs have none. */
+/* Returns a file name from which the page's syntax can be guessed. It has the extension for the
+ * media type, since many URLs have none. For an unknown media type, it is the URL. */
 static const char *name_of(const struct fc_source_page *page)
 {
     static const char *const names[][2] = {
@@ -56,6 +58,8 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
     bool is_tree_node = fc_rdf_find_iri(catalogue->rdf, FC_TREE "relation") != FC_RDF_NONE ||
                         fc_rdf_find_iri(catalogue->rdf, FC_TREE "member") != FC_RDF_NONE;
     fc_dcat_pages_each_next(catalogue->rdf, link_sink->ctx, link_sink->add);
+    /* A page without relations or members only describes the stream. Its tree:view leads to the
+     * root. */
     for (size_t i = 0; i < count && !is_tree_node && view != FC_RDF_NONE; i++) {
         struct fc_rdf_term target = fc_rdf_term(catalogue->rdf, triples[i].o);
         if (triples[i].p == view && target.kind == FC_RDF_IRI &&

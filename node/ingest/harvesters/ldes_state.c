@@ -17,22 +17,22 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/date.h"
 
-enum { PATHS_MAX = 8 }; /* a source may have several streams */
+enum { TERM_SET_MAX = 8 }; /* a source may have several streams */
 
 /* The state of a term as a stream member. */
 enum member_status { NO_MEMBER, NEWEST, SUPERSEDED, DELETED };
 
 /* A small set of terms. */
-struct paths {
-    fc_rdf_id list[PATHS_MAX];
+struct term_set {
+    fc_rdf_id list[TERM_SET_MAX];
     size_t count;
 };
 
 struct builder {
-    struct fc_rdf *stream, *state;
+    struct fc_rdf *stream, *state; /* the input and the output */
     /* The properties that give a member's time and its resource, and the types that mark a
      * deletion. */
-    struct paths times, version_paths, deletion_types;
+    struct term_set times, version_paths, deletion_types;
     uint8_t *statuses;        /* an enum member_status for each term */
     fc_rdf_id *resource;      /* per member: the resource it is about */
     fc_rdf_id *newest_member; /* per resource: its newest member so far, or FC_RDF_NONE */
@@ -42,30 +42,31 @@ struct builder {
 
 /* -- finding the newest member ----------------------------------------------------------------- */
 
-static void add_path(struct paths *paths, fc_rdf_id id)
+static void term_set_add(struct term_set *set, fc_rdf_id id)
 {
-    for (size_t i = 0; i < paths->count; i++)
-        if (paths->list[i] == id)
+    for (size_t i = 0; i < set->count; i++)
+        if (set->list[i] == id)
             return;
-    if (paths->count < PATHS_MAX)
-        paths->list[paths->count++] = id;
+    if (set->count < TERM_SET_MAX)
+        set->list[set->count++] = id;
 }
 
-static bool has_path(const struct paths *paths, fc_rdf_id id)
+static bool term_set_has(const struct term_set *set, fc_rdf_id id)
 {
-    for (size_t i = 0; i < paths->count; i++)
-        if (paths->list[i] == id)
+    for (size_t i = 0; i < set->count; i++)
+        if (set->list[i] == id)
             return true;
     return false;
 }
 
+/* Returns the member's first value for any property in the set, or FC_RDF_NONE. */
 static fc_rdf_id object_of(const struct builder *builder, fc_rdf_id member,
-                           const struct paths *paths)
+                           const struct term_set *set)
 {
     size_t count;
     const struct fc_rdf_triple *properties = fc_rdf_of(builder->stream, member, &count);
     for (size_t i = 0; i < count; i++)
-        if (has_path(paths, properties[i].p))
+        if (term_set_has(set, properties[i].p))
             return properties[i].o;
     return FC_RDF_NONE;
 }
@@ -76,7 +77,7 @@ static bool is_deletion(const struct builder *builder, fc_rdf_id member)
     const struct fc_rdf_triple *properties = fc_rdf_of(builder->stream, member, &count);
     for (size_t i = 0; i < count; i++)
         if (fc_rdf_is(builder->stream, properties[i].p, FC_RDF_TYPE) &&
-            has_path(&builder->deletion_types, properties[i].o))
+            term_set_has(&builder->deletion_types, properties[i].o))
             return true;
     return false;
 }
@@ -122,14 +123,14 @@ static void find_newest_members(struct builder *builder)
 {
     size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(builder->stream, &count);
-    add_path(&builder->deletion_types, fc_rdf_find_iri(builder->stream, FC_AS "Delete"));
+    term_set_add(&builder->deletion_types, fc_rdf_find_iri(builder->stream, FC_AS "Delete"));
     for (size_t i = 0; i < count; i++)
         if (fc_rdf_is(builder->stream, triples[i].p, FC_LDES "timestampPath"))
-            add_path(&builder->times, triples[i].o);
+            term_set_add(&builder->times, triples[i].o);
         else if (fc_rdf_is(builder->stream, triples[i].p, FC_LDES "versionOfPath"))
-            add_path(&builder->version_paths, triples[i].o);
+            term_set_add(&builder->version_paths, triples[i].o);
         else if (fc_rdf_is(builder->stream, triples[i].p, FC_LDES "versionDeleteObject"))
-            add_path(&builder->deletion_types, triples[i].o);
+            term_set_add(&builder->deletion_types, triples[i].o);
 
     fc_rdf_id link = fc_rdf_find_iri(builder->stream, FC_TREE "member");
     for (size_t i = 0; i < count && link != FC_RDF_NONE; i++)
@@ -139,7 +140,8 @@ static void find_newest_members(struct builder *builder)
 
 /* -- copying statements ------------------------------------------------------------------------ */
 
-/* A member without its own graph is a version of the resource, and takes the resource's IRI. */
+/* Adds a term to the new graph, and stores its id there in `*out`. A newest member without its own
+ * graph is a version of the resource, and is replaced by the resource's IRI. */
 static enum fc_err copy_term(struct builder *builder, fc_rdf_id id, fc_rdf_id *out)
 {
     if (builder->statuses[id] == NEWEST && !builder->names_graph[id])
@@ -181,14 +183,15 @@ static bool is_stream_metadata(const struct builder *builder, const struct fc_rd
     if (status == SUPERSEDED || status == DELETED ||
         (status == NEWEST && builder->names_graph[triple->s]))
         return true;
-    if (status == NEWEST && has_path(&builder->version_paths, triple->p))
+    if (status == NEWEST && term_set_has(&builder->version_paths, triple->p))
         return true;
     fc_rdf_id term = fc_rdf_is(builder->stream, triple->p, FC_RDF_TYPE) ? triple->o : triple->p;
     return is_in_namespace(builder, term, FC_TREE) || is_in_namespace(builder, term, FC_LDES);
 }
 
-/* An origin names a federation that an entry has passed through. Only a resource's own member may
- * state its origins, so this detects one about any other subject. */
+/* An origin statement names a federation that an entry has passed through. A member's graph may
+ * state origins only for the member's own resource. Returns true for an origin statement about any
+ * other subject. */
 static bool is_foreign_origin(const struct builder *builder, const struct fc_rdf_quad *quad)
 {
     return builder->statuses[quad->graph] == NEWEST &&
@@ -226,6 +229,7 @@ static enum fc_err copy_all(struct builder *builder)
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (!is_stream_metadata(builder, &triples[i]))
             err = copy_triple(builder, &triples[i]);
+    /* Merge the named graphs, except those of superseded members and of deletions. */
     const struct fc_rdf_quad *named = fc_rdf_named(builder->stream, &count);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         uint8_t status = builder->statuses[named[i].graph];
