@@ -42,6 +42,7 @@ static bool add_measures(void *ctx, const struct fc_run_row *row)
         if (!isnan(summary.value[i]) &&
             fc_strings_add(ctx, fc_measure_info((enum fc_measure)i)->name) == UINT32_MAX)
             err = FC_E_NOMEM;
+    /* The extra measures are those of the scenario's modules and classes of nodes. */
     for (uint32_t i = 0; err == FC_OK && fc_summary_extra(&summary, i, name, &value); i++)
         if (!isnan(value) && fc_strings_add(ctx, name) == UINT32_MAX)
             err = FC_E_NOMEM;

@@ -26,9 +26,11 @@ struct input {
     const char *path, *keep;
     uint64_t workers, max_size;
     bool run_modules, quiet;
-    /* while running */
+    /* The remaining members are the state of the command, not options. */
     struct fc_unpacked_results unpacked;
     struct fc_eta progress;
+    /* How many runs had identical and different results, and the index of the first different
+     * one. */
     uint32_t identical, different, first_different;
 };
 
@@ -59,6 +61,8 @@ static const struct fc_option table[] = {
 
 /* -- one run, in a worker --------------------------------------------------------------------- */
 
+/* Compares the archived CSV files of a single run with those that the rerun `job` wrote, and
+ * appends the differences to `out`. Returns false only on an error. */
 static bool compare_files(const struct fc_unpacked_results *unpacked, const struct fc_job *job,
                           struct fc_buf *out)
 {
@@ -72,7 +76,7 @@ static bool compare_files(const struct fc_unpacked_results *unpacked, const stru
             continue;
         enum fc_err err = fc_job_read(job, base + 1, &rerun);
         if (err == FC_E_MISSING && !fc_results_columns(base + 1))
-            continue; /* a table of the author's own */
+            continue; /* not one of the simulator's tables: the archive's author added it */
         if (err != FC_OK && err != FC_E_MISSING)
             ok = fc_fail_file(name, err);
         else
@@ -103,8 +107,9 @@ static bool has_checksum(struct fc_span rows, const char *archived)
     return matches;
 }
 
-/* The archive has only a checksum of the run's rows in the sweep's per-node table. Rebuilds those
- * rows from the rerun, and compares their checksum. */
+/* A sweep can write a per-node table, with a row for each simulated node of each run. The archive
+ * has only a checksum of this run's rows, in `sweep`, the part of the run's summary that places it
+ * in its sweep. Rebuilds those rows from the rerun, and compares the checksums. */
 static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
                              const struct fc_job *job, struct fc_buf *out)
 {
@@ -194,6 +199,8 @@ static int reproduce_run(void *ctx, uint32_t index, FILE *out)
 
 /* -- all runs --------------------------------------------------------------------------------- */
 
+/* Counts and prints a run's result, in the parent process. `status` is the worker's exit status, or
+ * minus the signal that killed it. Returns false to start no more runs. */
 static bool on_run_done(void *ctx, uint32_t index, struct fc_span differences, int status)
 {
     struct input *input = ctx;
@@ -216,7 +223,8 @@ static void on_progress(void *ctx, uint32_t count, double elapsed_s)
     fc_eta_show(&((struct input *)ctx)->progress, count, elapsed_s);
 }
 
-/* Returns whether all runs are known to come from this very build. */
+/* Prints the builds that made the archive, and this one. Returns whether all are known to be the
+ * same. */
 static bool print_builds(const struct fc_unpacked_results *unpacked)
 {
     const struct fc_json_value *builds = fc_json_get(unpacked->manifest, "builds");
@@ -237,6 +245,8 @@ static bool print_builds(const struct fc_unpacked_results *unpacked)
     return known && same;
 }
 
+/* Prints the command that replays the first run that differed. `temporary` says that the archive
+ * was unpacked into a folder that is about to be deleted. */
 static void print_replay_hint(const struct input *input, bool temporary)
 {
     const struct fc_unpacked_results *unpacked = &input->unpacked;

@@ -101,12 +101,15 @@ void fc_compare_summaries(const struct fc_json_value *archived, const struct fc_
 void fc_compare_tables(const char *name, struct fc_span archived, struct fc_span rerun,
                        struct fc_buf *out)
 {
+    /* `first` holds the first line that differs: the archived one, and the rerun's. */
     struct fc_span first[2] = {{0}};
     size_t differing = 0, first_line = 0;
     bool has_new_columns = false;
     for (size_t line = 1; archived.len > 0 || rerun.len > 0; line++) {
         struct fc_span archived_line = fc_span_take(&archived, '\n'),
                        rerun_line = fc_span_take(&rerun, '\n');
+        /* A later release may append columns. If the header shows that it has, a line counts as
+         * equal when it only adds fields to the archived one. */
         bool extended = rerun_line.len > archived_line.len &&
                         fc_span_begins(rerun_line, archived_line) &&
                         rerun_line.data[archived_line.len] == ',';

@@ -86,7 +86,8 @@ void fc_source_confirm_audience(struct fc_source *source, bool is_public)
 {
     if (!source->restored.needs_check)
         return;
-    /* The operator's statement replaces any earlier one about the audience. */
+    /* The operator's statement replaces any earlier one about who may read the source. So of the
+     * accepted risks, keep only FC_RISK_DELETED, which is about something else. */
     source->restored.accepted_risks &= FC_RISK_DELETED;
     source->restored.accepted_risks |= is_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP;
     if (source->restored.pause_reason[0])
@@ -158,7 +159,9 @@ static void write_kind(struct fc_json *json, const struct fc_source *source)
     fc_json_end(json);
 }
 
-/* Without a readable group the kind stays unknown, and the source is not harvested. */
+/* Reads the member "restricted" that write_kind wrote. "only_private" means that only the
+ * non-public records go to the group. If the group's name is unreadable, the kind stays
+ * "restricted", which no harvester has, so the source is not harvested. */
 static void read_group(const struct fc_json_value *value, struct fc_source *source)
 {
     const struct fc_json_value *restricted = fc_json_get(value, "restricted");
@@ -219,7 +222,8 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     fc_json_bool(json, "any_address", source->any_address);
     fc_json_bool(json, "provider_added", source->provider_added);
     fc_json_bool(json, "publishes_marked_rows", source->publishes_marked_rows);
-    /* Earlier releases publish all that "token_file" gives access to: they must not find it. */
+    /* Earlier releases publish everything that "token_file" gives access to. If that is not wanted,
+     * store the path under a name that they do not read. */
     bool filtered = source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
     fc_json_text(json, filtered ? "private_token_file" : "token_file", source->token_file);
     fc_json_text(json, "login", source->login);
@@ -313,11 +317,13 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
     return err == FC_E_FORMAT ? FC_OK : err; /* a damaged state only causes a full harvest */
 }
 
-/* The harvest's flock() cannot be tested without taking it; an open file description lock can. */
+/* A harvest holds flock() on its lock file, but others cannot test that lock without taking it. So
+ * the harvest also takes an open file description lock, which they can test. */
 void fc_source_mark_harvesting(int fd)
 {
     struct flock mark = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
-    (void)fcntl(fd, F_OFD_SETLK, &mark); /* without it, the harvest shows as interrupted */
+    /* if this fails, the harvest merely shows as interrupted */
+    (void)fcntl(fd, F_OFD_SETLK, &mark);
 }
 
 /* Takes no lock, so it never keeps a harvest from starting. */

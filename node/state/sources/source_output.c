@@ -20,6 +20,7 @@ const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE
     return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
 }
 
+/* Says who would receive the source's entries under the settings from the backup. */
 static const char *audience_text(const struct fc_source *source)
 {
     if (source->access == FC_SOURCE_RESTRICTED)
@@ -45,6 +46,8 @@ const char *fc_source_pause_text(const struct fc_source *source,
 
 const char *fc_source_held_back_text(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
 {
+    /* `held_back` counts entries that were not published at all. `reduced` counts those that were
+     * published without their non-public details. */
     const struct fc_source_counts *counts = &source->counts;
     char details[64] = "";
     if (counts->reduced > 0)

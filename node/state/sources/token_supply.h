@@ -7,7 +7,10 @@
 
 enum { FC_TOKEN_SETTING_BYTES_MAX = 1000, FC_TOKEN_NAME_BYTES_MAX = 250 };
 
-/* The settings, as named in source.json, and their longest values. An empty one is not set. */
+/* The settings, as named in source.json, and their maximum lengths. An empty one is not set. Either
+ * `command` prints a token, or the others describe a request to an OAuth token endpoint.
+ * `bearer_access_scope` belongs to the Decentralized Claims Protocol, and says which of our
+ * credentials the source may read. */
 #define FC_TOKEN_SUPPLY_TABLE(X)                                                                   \
     X(command, FC_TOKEN_SETTING_BYTES_MAX) /* node/os/run_program.h; it excludes the others */     \
     X(url, FC_TOKEN_SETTING_BYTES_MAX)     /* the token endpoint */                                \

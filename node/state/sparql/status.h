@@ -1,5 +1,6 @@
-/* Progress of the triple store mirror, in HOME/sparql.json, for `fedcat status` and the metrics.
- * The file exists only while a node with a "sparql" section runs; nothing resumes from it. */
+/* A node can mirror the catalogue to an external SPARQL triple store, with one graph for each
+ * entry. It reports the progress in HOME/sparql.json, for `fedcat status` and the metrics. The file
+ * exists only while a node with a "sparql" section runs; nothing resumes from it. */
 #ifndef FC_NODE_STATE_SPARQL_STATUS_H
 #define FC_NODE_STATE_SPARQL_STATUS_H
 
@@ -19,8 +20,9 @@ struct fc_sparql_status {
     uint64_t graphs, refused; /* entries that the store has, and that it refuses */
     /* Graphs replaced or dropped, and failed attempts, since the start. */
     uint64_t written, failures;
-    char prefix[FC_CONFIG_GRAPH_PREFIX_BYTES + 1];
-    /* The last error, and why entries are being withheld. Each is empty if it does not apply. */
+    char prefix[FC_CONFIG_GRAPH_PREFIX_BYTES + 1]; /* the common start of the graphs' names */
+    /* `error` is the last error. `withheld` says why no entries are sent until the operator sets
+     * sparql.allow_private. Each is empty if it does not apply. */
     char error[FC_SPARQL_TEXT_BYTES], withheld[FC_SPARQL_TEXT_BYTES];
     unsigned refusal_count; /* the number of items in `refusals` */
     struct fc_sparql_refusal refusals[FC_SPARQL_REFUSALS_LISTED];
