@@ -22,9 +22,9 @@ struct fc_entry_cache {
 struct fc_entry_cache *fc_entry_cache_create(struct fc_cache_budget *budget)
 {
     const struct fc_cache_claim claim = {.budget = budget};
+    /* The size is fixed, so it is both the amount to claim and this cache's own limit. */
     const size_t bytes = sizeof(struct fc_entry_cache);
     struct fc_entry_cache *cache =
-        /* The size is fixed, so `bytes` is both the amount wanted and this cache's own limit. */
         fc_cache_claim_fits(&claim, bytes, bytes) ? calloc(1, bytes) : NULL;
     if (cache) {
         cache->claim = claim;

@@ -11,9 +11,8 @@
 /* A value and its count. `number` and `text` together identify it. */
 struct fc_counted {
     uint64_t count;
-    /* A provider or a participant is first counted under a number: the provider's number in the
-     * index, or the generation of the participant's feed. This is set to 0 once `text` has been
-     * looked up. */
+    /* A value may first be counted under a number: the index's number for it or, for a participant,
+     * the generation of its feed. This is set to 0 once the text has been looked up. */
     uint32_t number;
     /* When `text` replaces `number`, this keeps the order that the numbers had. It decides between
      * values with equal counts. */
