@@ -22,14 +22,18 @@ struct runner {
     const struct fc_sweep_options *options;
     bool *resumed;  /* by run number */
     uint32_t *jobs; /* the numbers of the runs to do */
+    /* `finished` counts the runs with a summary, including resumed ones, and `failed` those of them
+     * that failed a check. `last_resumed` is the number of the last run that was found in the
+     * files. */
     uint32_t job_count, finished, failed, last_resumed;
+    /* the outputs for summaries and for per-node results; NULL if not wanted */
     FILE *rows, *per_node;
-    /* the files have the base scenario, and a header, already */
+    /* Whether `rows` has the base scenario already, and whether `per_node` has its header. */
     bool has_scenario, has_node_header;
     bool write_failed;
     struct fc_summary summary;         /* the latest */
     struct fc_summary_columns columns; /* with --csv */
-    struct fc_means *table;
+    struct fc_means *table;            /* the means over the seeds, which are printed at the end */
     struct fc_eta progress;
 };
 
@@ -109,6 +113,7 @@ static int run_in_worker(void *ctx, uint32_t index, FILE *out)
     struct fc_cli_choice choice = *runner->choice;
     struct fc_sweep_run run;
     struct fc_scenario scenario;
+    /* only looks up the run's seed and values */
     fc_sweep_run(runner->sweep, runner->jobs[index], &run);
     if (!fc_sweep_scenario(runner->sweep, &run, &scenario))
         return FC_EXIT_USAGE;
@@ -186,7 +191,9 @@ static bool write_row(struct runner *runner, struct fc_span json)
     return ok;
 }
 
-/* Shards are joined with cat, so only the first has headers. */
+/* Appends one run's part of the per-node table. Each part begins with the header, which is written
+ * only once. A sweep may be split into shards, numbered from 1, whose files are later joined with
+ * cat. So only the first shard writes a header at all. */
 static bool write_per_node(struct runner *runner, struct fc_span table)
 {
     size_t skipped =
@@ -212,8 +219,9 @@ static bool count_run(struct runner *runner, uint32_t number)
     return true;
 }
 
-/* Stores a worker's output. Returns false to stop the sweep: after a write error, or a run that was
- * invalid. */
+/* Stores a worker's output. `status` is its exit status, or minus the signal that killed it.
+ * Returns false to stop the sweep, after a write error or if the run's scenario was invalid. A run
+ * that fails in any other way is skipped. */
 static bool on_run_done(void *ctx, uint32_t index, struct fc_span output, int status)
 {
     struct runner *runner = ctx;
@@ -297,6 +305,8 @@ static bool count_resumed(void *ctx, const struct fc_run_row *row)
     return count_run(runner, row->run);
 }
 
+/* Works out which runs are to be done. With --resume, it first removes incomplete runs from the
+ * output files, and counts the complete ones. */
 static bool prepare(struct runner *runner)
 {
     const struct fc_sweep *sweep = runner->sweep;
@@ -352,8 +362,10 @@ static bool run_all(struct runner *runner)
 
     ok = close_output(runner, runner->rows, paths->rows) && !runner->write_failed;
     ok = close_output(runner, runner->per_node, paths->per_node) && ok;
+    /* If this process filled gaps between resumed runs, the files are out of order.
+     * fc_sweep_recover sorts them. */
     if (ok && runner->job_count > 0 && runner->jobs[0] < runner->last_resumed)
-        ok = fc_sweep_recover(runner->sweep, paths); /* gaps were filled: restore the order */
+        ok = fc_sweep_recover(runner->sweep, paths);
     if (ok && err != FC_OK)
         return fc_fail("%s", fc_err_text(err));
     return ok;

@@ -1,4 +1,5 @@
-/* Runs a sweep on all cores, and writes each result as soon as those before it are written. */
+/* Runs a sweep on all cores. A sweep simulates a base scenario once for each seed and each
+ * combination of the varied settings. Each result is written as soon as those before it are. */
 #ifndef FC_SIM_CLI_SWEEP_RUNNER_H
 #define FC_SIM_CLI_SWEEP_RUNNER_H
 

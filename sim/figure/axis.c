@@ -49,9 +49,11 @@ static struct fc_axis log_axis(double min, double max)
 {
     int first = 3 * (int)floor(log10(min) + tolerance),
         last = 3 * (int)ceil(log10(max) - tolerance);
+    /* One decade between ticks, and one more for every ten decades (30 indices) of the range. */
     int step = 3 * (1 + (last - first) / 30);
     if (max / min <= 1000) {
         step = 1;
+        /* Move both ends inwards, to the nearest round numbers that still cover the values. */
         while (round_number(first + 1) <= min * (1 + tolerance))
             first++;
         while (round_number(last - 1) >= max * (1 - tolerance))

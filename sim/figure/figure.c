@@ -1,8 +1,8 @@
 /* A figure has one panel for each unit among its measures. Each panel reads the runs as "samples",
  * which are groups of runs that differ only in their seeds. One varied key becomes the x axis. Each
- * sample then gives a point (struct entry) for each measure, and points that agree in their measure
- * and in all other keys form a line. For example, a sweep over loss and protocol has loss on the x
- * axis, and a line per protocol.
+ * sample then gives a point for each measure, and points that agree in their measure and in all
+ * other keys form a line. For example, a sweep over loss and protocol has loss on the x axis, and a
+ * line per protocol.
  *
  * Despite its name, a struct fc_figure is not a drawing. It holds the statistics of one point: the
  * count, mean, minimum and maximum, and `half` the width of the confidence interval. */
@@ -25,7 +25,8 @@
 /* An axis becomes logarithmic if its largest value is at least LOG_*_RATIO times its smallest. */
 enum { TEXT_SIZE = 512, LOG_X_RATIO = 16, LOG_Y_RATIO = 50 };
 
-struct entry { /* a point, in the base unit of its measure */
+struct data_point { /* a point, in the base unit of its measure */
+    /* Indices into the panel's `lines` and `spec.measures`. */
     uint32_t line, measure;
     double x;
     const struct fc_sample *sample;
@@ -40,10 +41,10 @@ struct panel {
     /* the distinct values of `x_key`, and the names of the lines */
     struct fc_strings x_texts, lines;
     uint32_t styles[FC_FIGURE_LINES_MAX]; /* each line's index in the legend */
-    double *x_values;                     /* of `x_texts` */
+    double *x_values;                     /* the position of each of `x_texts` */
     bool numeric;                         /* the x values are numbers, not categories */
     struct fc_axis_unit x_unit, y_unit;
-    struct entry *entries;
+    struct data_point *entries;
     uint32_t entry_count;
     char x_label[TEXT_SIZE], y_label[TEXT_SIZE];
     char measure_names[FC_FIGURE_OPTIONS_MAX][TEXT_SIZE]; /* empty if there is only one */
@@ -77,7 +78,8 @@ static const char *measure_at(const void *ctx, uint32_t index)
     return index < FC_MEASURE_COUNT ? fc_measure_info((enum fc_measure)index)->name : NULL;
 }
 
-/* Names with a dot belong to a module or a class, so only the runs can tell whether they exist. */
+/* A name with a dot is a measure of a protocol module or of a class of nodes, so only the runs can
+ * tell whether it exists. */
 static bool check_measure(const char *name)
 {
     if (strchr(name, '.'))
@@ -165,7 +167,7 @@ static bool use_as_x(struct panel *panel, const char *key)
 static bool choose_x(struct panel *panel)
 {
     const struct fc_strings *keys = &panel->samples.keys;
-    const char *best = "scenario";
+    const char *best = "scenario"; /* if nothing varies, the scenario's name is the only category */
     uint64_t best_score = 0;
     if (panel->spec.x)
         return check_varied(panel, "--x", panel->spec.x) && use_as_x(panel, panel->spec.x);
@@ -204,7 +206,9 @@ static bool check_roles(const struct panel *panel)
 
 /* -- points ----------------------------------------------------------------------------------- */
 
-/* Moves ": hub" from the label to `class` if all measures of the panel belong to that class. */
+/* Returns the label of measure number `at`. A measure of one class of nodes has a name such as
+ * "classes.hub.delivery", and a label that ends in ": hub". If all measures of the panel belong to
+ * that class, the ending is moved from the label to `class`. Otherwise `class` is made empty. */
 static struct fc_measure_label label_without_class(const struct fc_figure_spec *spec, uint32_t at,
                                                    char class[FC_LABEL_SIZE])
 {
@@ -243,8 +247,10 @@ static const char *generic_axis_name(const char *unit)
     return strcmp(unit, "share") == 0 ? "Share" : "Value";
 }
 
-/* Several measures share an axis named by what their names have in common: "Latency: hub". Their
- * lines are named by the rest: "median". */
+/* Names the y axis after what the measures' labels have in common, and each measure after the rest.
+ * For example, "Latency, median" and "Latency, 99th percentile" give the axis "Latency", and the
+ * names "median" and "99th percentile". A label with nothing left over is named "all nodes", in
+ * contrast to those that go on to name a class. */
 static void name_measures(struct panel *panel, char axis[TEXT_SIZE])
 {
     char class[FC_LABEL_SIZE];
@@ -271,21 +277,24 @@ static void name_measures(struct panel *panel, char axis[TEXT_SIZE])
 
 static int by_line_and_x(const void *a, const void *b)
 {
-    const struct entry *left = a, *right = b;
+    const struct data_point *left = a, *right = b;
     if (left->line != right->line)
         return left->line < right->line ? -1 : 1;
     return (left->x > right->x) - (left->x < right->x);
 }
 
-static bool add_entry(struct panel *panel, const struct fc_sample *sample, uint32_t measure)
+/* Adds the point for one sample and measure, unless no run has a value. Its line is identified by
+ * name: the sample's values for the varied keys other than x, followed by the measure's name if
+ * there are several measures. */
+static bool add_point(struct panel *panel, const struct fc_sample *sample, uint32_t measure)
 {
     const struct fc_strings *keys = &panel->samples.keys;
     char name[TEXT_SIZE] = "";
     const char *x = fc_sample_value(sample, panel->x_key);
-    struct entry entry = {.measure = measure,
-                          .x = panel->x_values[fc_strings_find(&panel->x_texts, x)],
-                          .sample = sample,
-                          .stats = fc_figure_of(sample->values[measure], sample->runs)};
+    struct data_point entry = {.measure = measure,
+                               .x = panel->x_values[fc_strings_find(&panel->x_texts, x)],
+                               .sample = sample,
+                               .stats = fc_figure_of(sample->values[measure], sample->runs)};
     for (uint32_t i = 0; i < keys->count; i++)
         if (strcmp(keys->list[i], panel->x_key) != 0)
             append(name, "; ", fc_sample_value(sample, keys->list[i]));
@@ -349,7 +358,7 @@ static bool collect_points(struct panel *panel)
         warn_about_missing_values(panel, measure);
     for (uint32_t i = 0; i < panel->samples.count; i++)
         for (uint32_t measure = 0; measure < panel->spec.measure_count; measure++)
-            if (!add_entry(panel, &panel->samples.list[i], measure))
+            if (!add_point(panel, &panel->samples.list[i], measure))
                 return false;
     if (panel->entry_count == 0)
         return fc_fail("no run has a value for %s", panel->spec.measures[0]);
@@ -396,7 +405,7 @@ static bool label_lines(struct panel *panel, const struct fc_strings *all)
 
 /* Converts an entry to the unit of the axis. The confidence interval, the mean plus or minus
  * `half`, is clamped: to 100 % for a share, and to 0 if no run had a negative value. */
-static struct fc_plot_point point_of(const struct panel *panel, const struct entry *entry)
+static struct fc_plot_point point_of(const struct panel *panel, const struct data_point *entry)
 {
     const struct fc_figure *stats = &entry->stats;
     double size = panel->y_unit.size, low = stats->mean - stats->half,
@@ -507,7 +516,7 @@ static void put_rows(const struct panel *panel, struct fc_buf *csv)
     if (csv->len == 0)
         put_header(keys, csv);
     for (uint32_t at = 0; at < panel->entry_count; at++) {
-        const struct entry *entry = &panel->entries[at];
+        const struct data_point *entry = &panel->entries[at];
         struct fc_plot_point point = point_of(panel, entry);
         fc_csv_text(csv, panel->lines.list[entry->line]);
         if (panel->numeric)
@@ -568,7 +577,9 @@ static bool save_both(const char *path, const struct fc_plot_sheet *sheet, const
     return ok;
 }
 
-/* The measures that have the unit of measure `first`; none if an earlier panel has them. */
+/* Returns a copy of `spec` with only the measures that have the same unit as measure number
+ * `first`. If an earlier measure has that unit, its panel exists already, and the copy has no
+ * measures. */
 static struct fc_figure_spec panel_spec(const struct fc_figure_spec *spec, uint32_t first)
 {
     struct fc_figure_spec panel = *spec;

@@ -1,6 +1,7 @@
-/* Figures of sweeps: a measure over one varied key, with a line for each value of the others.
- * Measures with different units get a panel each. A figure is a standalone SVG file, with its data
- * beside it as CSV. */
+/* Figures of sweeps. A sweep is a set of simulations that vary some settings ("keys") of a
+ * scenario, and a measure is a numeric result of each run. A figure plots a measure over one varied
+ * key, with a line for each value of the others. Measures with different units get a panel each. A
+ * figure is a standalone SVG file, with its data beside it as CSV. */
 #ifndef FC_SIM_STUDY_FIGURE_H
 #define FC_SIM_STUDY_FIGURE_H
 
@@ -12,9 +13,11 @@ struct fc_figure_spec { /* what is NULL or empty is chosen to suit the data */
     const char *path;   /* of the SVG file */
     const char *measures[FC_FIGURE_OPTIONS_MAX];
     const char *series[FC_FIGURE_OPTIONS_MAX]; /* the keys whose values get a line each */
-    const char *where[FC_FIGURE_OPTIONS_MAX];  /* "key=value" */
+    /* filters of the form "key=value", which select the runs */
+    const char *where[FC_FIGURE_OPTIONS_MAX];
     const char *line_labels[FC_FIGURE_LINES_MAX];
     uint32_t measure_count, series_count, where_count, line_label_count;
+    /* `x` is the key on the x axis. */
     const char *x, *x_label, *y_label, *title;
     const char *x_scale, *y_scale; /* "linear", "log" or "fit" */
     bool after_sweep;              /* the runs' warnings have been printed already */

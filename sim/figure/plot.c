@@ -127,6 +127,7 @@ static void tick_at_values(struct canvas *canvas)
 
     axis.min = plot->x_scale == FC_PLOT_LINEAR ? fmin(0, axis.ticks[0]) : axis.ticks[0];
     axis.max = axis.ticks[axis.tick_count - 1];
+    /* Keep the round ticks if any two labels would be less than 6 pixels apart. */
     for (uint32_t i = 1; i < axis.tick_count; i++) {
         char text[FC_AXIS_TEXT_SIZE];
         fc_axis_format_number(axis.ticks[i], text);
@@ -285,6 +286,7 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
         double x = x_of(canvas, points[i].x + shift);
         if (!isnan(points[i].low)) {
             double high = y_of(canvas, points[i].high), low = y_of(canvas, points[i].low);
+            /* The error bar is a vertical line, with a cap 7 pixels wide at each end. */
             fc_buf_format(
                 canvas->out,
                 "<path class=\"ci95\" d=\"M%.1f %.1fh7m-3.5 0V%.1fm-3.5 0h7\" fill=\"none\" "
@@ -298,6 +300,7 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
 void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot)
 {
     struct canvas canvas = {.plot = plot, .out = &sheet->body, .top = 14};
+    /* Enlarge the plot if an axis label would not fit. */
     canvas.width = fmax(WIDTH, text_width(plot->x_label) + 5 * ROW);
     canvas.bottom = canvas.top + fmax(PLOT_HEIGHT, text_width(plot->y_label) - 20);
     fc_buf_format(&sheet->body, "<g transform=\"translate(%.0f)\">\n", sheet->width);

@@ -6,7 +6,7 @@
 #include "store/util/bytes.h"
 
 struct fc_plot_point {
-    uint32_t line;
+    uint32_t line;          /* the index of the line that the point belongs to */
     double x, y, low, high; /* low and high are NAN without an interval */
 };
 
@@ -23,7 +23,8 @@ struct fc_plot {
 
 struct fc_plot_sheet { /* plots side by side, under one title and one legend; zero it first */
     const char *title, *legend_title, *note; /* may be NULL */
-    const char *const *legend;               /* empty names are left out, and so is a single one */
+    /* the lines' names; empty ones are skipped, and a single name gives no legend */
+    const char *const *legend;
     uint32_t legend_count;
     /* The remaining members are set by fc_plot_add. `joined` says that the points of a line are
      * joined. */
