@@ -45,9 +45,10 @@ struct listing {
     /* The vocabulary's ids in this graph. */
     fc_rdf_id listings[LISTINGS], nestings[NESTINGS], type, contains, membership, describes,
         resource;
-    uint8_t *marks;      /* for each term */
+    uint8_t *marks;      /* the flags above, indexed by term id */
     size_t terms, count; /* the numbers of terms and of statements */
-    bool has_datasets;   /* it describes a dataset, or something that it lists */
+    /* The graph itself describes a dataset, or one of the resources that it lists. */
+    bool has_datasets;
 };
 
 bool fc_listing_is_document(const char *url)
@@ -65,7 +66,8 @@ struct fc_listing_size fc_listing_size(const struct fc_rdf *rdf)
     return size;
 }
 
-/* Counts through the default graph and then the named ones. */
+/* Returns a statement by its index. Those of the default graph come first, then the named
+ * graphs'. */
 static struct fc_rdf_triple triple_at(const struct fc_rdf *rdf, size_t index)
 {
     size_t plain, named;
@@ -122,7 +124,8 @@ static bool listing_init(struct listing *listing, const struct fc_rdf *rdf)
     return listing->marks != NULL;
 }
 
-/* The URL of the page for a listed term; false if the term is not a web address. */
+/* Writes the URL to crawl for a listed term, with a final "#" if it is a `document`. Returns false
+ * if the term is not a web address. */
 static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
                    char url[FC_FETCH_URL_BYTES + 1])
 {
@@ -136,14 +139,16 @@ static bool url_of(const struct fc_rdf *rdf, fc_rdf_id id, bool document,
     return true;
 }
 
-/* A page that describes datasets itself may refer to those of its other pages or of other portals,
- * so only links within its own host are followed, and only if it is not paged. */
+/* A page that describes no datasets is a pure list, and all its links are followed. On a page that
+ * does describe some, an undescribed dataset may be on another page or belong to another portal. So
+ * it is followed only if the catalogue has no other pages, and the link stays on the same host.
+ * Members of LDP containers are always followed. */
 void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_source_page *page,
                                  bool paged, const struct fc_source_link_sink *link_sink)
 {
     struct listing listing;
     char url[FC_FETCH_URL_BYTES + 1];
-    const bool catalogue = !fc_listing_is_document(page->url);
+    const bool is_catalogue_page = !fc_listing_is_document(page->url);
     const bool ready = listing_init(&listing, rdf);
     for (size_t i = 0; i < listing.count && ready; i++) {
         const struct fc_rdf_triple triple = triple_at(rdf, i);
@@ -151,9 +156,10 @@ void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_sourc
             continue;
         /* An undescribed object is followed if it is a nested catalogue, a member of an LDP
          * container, or a listed dataset. From a document, only members are followed. */
-        bool nested = catalogue && !listing.has_datasets && listing.marks[triple.o] & NESTED;
+        bool nested =
+            is_catalogue_page && !listing.has_datasets && listing.marks[triple.o] & NESTED;
         bool member = triple.p == listing.contains && listing.marks[triple.s] & CONTAINER;
-        bool listed = catalogue && is_one_of(listing.listings, LISTINGS, triple.p) &&
+        bool listed = is_catalogue_page && is_one_of(listing.listings, LISTINGS, triple.p) &&
                       !(listing.has_datasets && paged);
         if (!(nested || member || listed) || !url_of(rdf, triple.o, !nested, url))
             continue;
@@ -164,7 +170,8 @@ void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_sourc
     fc_spill_free(listing.marks, listing.terms);
 }
 
-/* How likely the subject is what a document is about; 0: not at all. */
+/* Rates the subject of a type statement as the main topic of a document: 2 for a dataset, 1 for a
+ * series or service, and 0 for anything else. */
 static unsigned weight_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
 {
     if (!fc_rdf_is(rdf, triple->p, FC_RDF_TYPE))
@@ -181,14 +188,15 @@ enum fc_err fc_listing_record_document(struct fc_rdf *rdf, struct fc_listing_siz
                                        const char *url)
 {
     const struct fc_listing_size now = fc_listing_size(rdf);
-    const size_t plain = now.plain - before.plain, count = plain + now.named - before.named;
+    const size_t added_plain = now.plain - before.plain,
+                 count = added_plain + now.named - before.named;
     struct fc_rdf_triple link = {.o = FC_RDF_NONE};
     unsigned best_weight = 0;
     /* Finds the best subject among the added statements, in the default graph and then the named
      * ones. */
     for (size_t i = 0; i < count; i++) {
-        const struct fc_rdf_triple triple =
-            triple_at(rdf, i < plain ? before.plain + i : now.plain + before.named + i - plain);
+        const struct fc_rdf_triple triple = triple_at(
+            rdf, i < added_plain ? before.plain + i : now.plain + before.named + i - added_plain);
         unsigned weight = weight_of(rdf, &triple);
         if (weight > best_weight) {
             best_weight = weight;
@@ -213,6 +221,7 @@ enum fc_err fc_listing_record_document(struct fc_rdf *rdf, struct fc_listing_siz
 static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct listing *listing = ctx;
+    /* The use of ldp:membershipResource identifies a FAIR Data Point. */
     bool resource = listing->membership != FC_RDF_NONE && triple->p == listing->type &&
                     triple->o == listing->resource && listing->marks[triple->s] & DISTRIBUTION;
     if (resource || triple->p == listing->describes || (listing->marks[triple->s] & REPLACED))
@@ -222,7 +231,8 @@ static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
     return !lists_replaced;
 }
 
-/* Sets `datasets[id]` for each listed term whose document describes another node. */
+/* For each listed URL whose document describes a dataset with another name, stores that dataset in
+ * `datasets`, at the URL's term id. */
 static void find_datasets(const struct listing *listing, fc_rdf_id *datasets)
 {
     char url[FC_FETCH_URL_BYTES + 1];
@@ -239,14 +249,19 @@ static void find_datasets(const struct listing *listing, fc_rdf_id *datasets)
     }
 }
 
-/* Lists each dataset that find_datasets put in `names` in place of its document's URL. Afterwards,
- * `names` maps each blank dataset to that URL, and nothing else. */
-static enum fc_err relist(struct fc_rdf *rdf, const struct listing *listing, fc_rdf_id *names)
+/* Makes the catalogue list each dataset itself, and marks its document's URL as REPLACED.
+ *
+ * `names` is indexed by term id, and is used for two maps in turn. On entry, it maps each listed
+ * URL to its dataset. On return, it maps each dataset that is a blank node to the URL that should
+ * become its IRI. */
+static enum fc_err list_datasets_instead_of_urls(struct fc_rdf *rdf, const struct listing *listing,
+                                                 fc_rdf_id *names)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < listing->count && err == FC_OK; i++) {
         const struct fc_rdf_triple triple = triple_at(rdf, i);
         const fc_rdf_id dataset = names[triple.o];
+        /* A blank node in `names` belongs to the second map, so it is skipped here. */
         if (dataset == FC_RDF_NONE || !is_one_of(listing->listings, LISTINGS, triple.p) ||
             fc_rdf_kind(rdf, triple.o) == FC_RDF_BLANK) {
             continue;
@@ -282,7 +297,7 @@ enum fc_err fc_listing_resolve(struct fc_catalogue *catalogue)
     if (err == FC_OK) {
         memset(names, 0xff, capacity * sizeof *names); /* FC_RDF_NONE */
         find_datasets(&listing, names);
-        err = relist(rdf, &listing, names);
+        err = list_datasets_instead_of_urls(rdf, &listing, names);
     }
     if (err == FC_OK) {
         fc_rdf_filter(rdf, is_kept, &listing);

@@ -165,10 +165,11 @@ enum fc_err fc_offer_ids_save(const struct fc_rdf *rdf, const char *folder, bool
     return err;
 }
 
-/* Like find_replacement, for the hashed file, and appends the id to `lines`. A line is the hash of
- * the stable prefix in hexadecimal, and the rest of the id. */
-static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_rdf_id id,
-                               fc_rdf_id *replacement, struct fc_buf *lines)
+/* Does the work of find_replacement for the file of restricted offers, whose lines are in `before`.
+ * Also appends the offer's line for the new file to `lines`. A line is the hash of the stable
+ * prefix in hexadecimal, followed by the rest of the id. */
+static enum fc_err restore_hashed_id(struct fc_rdf *rdf, const struct ids *before, fc_rdf_id id,
+                                     fc_rdf_id *replacement, struct fc_buf *lines)
 {
     const struct fc_span text = fc_rdf_term(rdf, id).text;
     const size_t stable_len = fc_offer_id_stable_length(text);
@@ -205,6 +206,7 @@ enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, boo
     const fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid");
     size_t count;
     fc_rdf_all(rdf, &count);
+    /* The table of replacements is sized as in fc_offer_ids_restore. */
     const size_t bytes = ((size_t)fc_rdf_term_count(rdf) + count + 1) * sizeof(fc_rdf_id);
     fc_rdf_id *replacements = malloc(bytes);
     char *path = fc_path_join(folder, file);
@@ -215,7 +217,7 @@ enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, boo
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
         if (triple.p == uid)
-            err = keep_hashed(rdf, &before, triple.o, &replacements[triple.o], &lines);
+            err = restore_hashed_id(rdf, &before, triple.o, &replacements[triple.o], &lines);
     }
     if (err == FC_OK) {
         fc_rdf_rename(rdf, replacements);

@@ -1,7 +1,8 @@
-/* Stable offer ids for connectors that change them in every response, as EDC does: such an id has
- * three colon-separated Base64 parts, and the last is random and unused. Each offer keeps the first
- * id that was seen; otherwise every harvest would sign every dataset again. The ids are stored one
- * per line in the file `offers` in the source's folder. */
+/* Keeps the ids of a dataspace connector's offers stable. Some connectors, such as the Eclipse
+ * Dataspace Connector, change them in every response. Such an id has three colon-separated Base64
+ * parts. The first two are its "stable prefix", and the last is random and unused. Each offer keeps
+ * the first id that was seen, because every harvest would otherwise sign every dataset again. The
+ * ids are stored one per line in the file `offers` in the source's folder. */
 #ifndef FC_NODE_INGEST_HARVESTERS_OFFER_IDS_H
 #define FC_NODE_INGEST_HARVESTERS_OFFER_IDS_H
 
@@ -18,8 +19,9 @@ FC_MUST_USE enum fc_err fc_offer_ids_save(const struct fc_rdf *rdf, const char *
 /* The length of an id's stable prefix; 0 if the whole id is stable. Exposed for tests. */
 size_t fc_offer_id_stable_length(struct fc_span id);
 
-/* Restores the ids of restricted offers, and saves them if `save` is set. Their stable prefixes
- * name the assets, so the file has only hashes of them. The graph is sorted afterwards. */
+/* Restores the earlier ids of restricted offers, and saves the graph's ids if `save` is set. These
+ * use the file `restricted_offers`. A stable prefix would reveal the name of the offered asset, so
+ * that file has only a hash of it. The graph is sorted afterwards. */
 FC_MUST_USE enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, bool save);
 
 #endif

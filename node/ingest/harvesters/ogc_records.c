@@ -1,11 +1,15 @@
 /* Harvester for OGC API - Records. A landing page or a list of collections leads to the collections
  * of records, a collection to its items, and a page of items to the next.
  *
- * Each list ends with a "counting" request for one record, of which only the total is used. After a
- * list of changes, it is unfiltered and gives the size of the whole collection, which reveals
- * withdrawals. After a complete list, it is a probe, because filters are optional in the standard:
- * it has a filter on "updated" that should match every record. Later harvests request only the
- * changes if it did. */
+ * A harvest lists either all records, or only the changed ones, by a filter on "updated". Each list
+ * is followed by a "counting" request for one record, of which only the announced total is used.
+ *
+ * After a list of changes, the counting request has no filter. It gives the size of the whole
+ * collection, which reveals whether records were withdrawn.
+ *
+ * After a complete list, the counting request is a "probe" of whether the server supports filters,
+ * which the standard makes optional. Its filter should match every record. Only if it does may
+ * later harvests ask for changes. */
 #include <stdio.h>
 
 #include "node/formats/convert/json_map/sequence.h"
@@ -51,7 +55,8 @@ static bool holds_records(struct fc_span collection)
     return is_text(fc_json_skim_member(collection, "itemType"), "record");
 }
 
-static bool lists_records(struct fc_span body)
+/* Whether the page is a collection of records, lists one, or links to a catalogue. */
+static bool leads_to_records(struct fc_span body)
 {
     char url[FC_FETCH_URL_BYTES];
     struct fc_json_skim skim;
@@ -75,11 +80,13 @@ static struct fc_span items_url_of(const char *url)
     return is_items ? path : fc_span(NULL, 0);
 }
 
+/* Records are GeoJSON features, so a page of items has a "features" member. The converter checks
+ * that they are catalogue records, and not other features. */
 static bool recognises(const struct fc_source_page *page)
 {
     char url[FC_FETCH_URL_BYTES];
     if (fc_json_skim_member(page->body, "features").len == 0)
-        return lists_records(page->body);
+        return leads_to_records(page->body);
     return (items_url_of(page->url).len > 0 || find_link(page->body, "next", url)) &&
            fc_ogc_records_converter.is(page->body);
 }
@@ -92,20 +99,21 @@ static bool is_counting(const char *url)
 
 /* Whether the URL has our filter on "updated", as a list of changes and the probe do. `filter`
  * receives the URL's filter in any case. */
-static bool asks_for_changes(const char *url, char filter[FC_FETCH_URL_BYTES])
+static bool has_updated_filter(const char *url, char filter[FC_FETCH_URL_BYTES])
 {
     return fc_url_query_get(url, "filter", filter) &&
            fc_span_begins(fc_span_str(filter), fc_span_str(UPDATED));
 }
 
-/* Records the page's total and time. A complete list sets `complete_only`, and the probe that
- * follows it clears that if the filter matched every record. */
+/* Reports the page's total and time to the inventory. `complete_only` tells later harvests not to
+ * ask for changes. Each page of a complete list sets it. The probe comes last, and clears it if its
+ * filter matched as many records as the list had. */
 static void read_totals(struct fc_inventory *inventory, const struct fc_source_page *page)
 {
     char text[FC_FETCH_URL_BYTES];
     uint64_t total = 0, time_ms;
     bool counted = fc_json_skim_count(fc_json_skim_member(page->body, "numberMatched"), &total);
-    bool filtered = asks_for_changes(page->url, text);
+    bool filtered = has_updated_filter(page->url, text);
     if (is_counting(page->url) && filtered) {
         inventory->complete_only =
             !counted || !inventory->has_total || total != inventory->total_max;
@@ -130,7 +138,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct fc_span text;
     bool items = fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"));
     if (!fc_json_skim_is_complete(page->body) ||
-        (!items && (items_url_of(page->url).len > 0 || !lists_records(page->body)))) {
+        (!items && (items_url_of(page->url).len > 0 || !leads_to_records(page->body)))) {
         return fc_error_set(error, FC_E_FORMAT,
                             "it is not a complete response of OGC API - Records");
     }
@@ -153,7 +161,7 @@ static void descend(const struct fc_source_page *page, const char *link, bool it
     static const char *const replaced[] = {"f", "limit", NULL};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
     fc_url_query_without(link, replaced, url);
-    if (asks_for_changes(page->url, filter) && !fc_url_query_add(url, "filter", filter))
+    if (has_updated_filter(page->url, filter) && !fc_url_query_add(url, "filter", filter))
         return;
     if (items && !fc_url_query_add(url, "limit", LIMIT))
         return;
@@ -186,7 +194,7 @@ static void request_count(const char *last_url, const struct fc_source_link_sink
 {
     static const char *const replaced[] = {"f", "limit", "offset", "startindex", "filter", NULL};
     char url[FC_FETCH_URL_BYTES], filter[FC_FETCH_URL_BYTES];
-    bool was_changes = asks_for_changes(last_url, filter);
+    bool was_changes = has_updated_filter(last_url, filter);
     fc_url_query_without(last_url, replaced, url);
     if (!was_changes && (filter[0] || !fc_url_query_add(url, "filter", MATCH_ALL)))
         return;
@@ -208,7 +216,8 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
     if (!fc_json_skim_open(&skim, fc_json_skim_member(page->body, "features"))) {
         descend_to_items(page, link_sink);
     } else if (fc_json_skim_next(&skim, NULL, &first) && find_link(page->body, "next", link)) {
-        /* Without "f", servers choose by the Accept header, which prefers JSON-LD. */
+        /* The parameter "f" selects the format. If this page had it and the link lacks it, add it
+         * again. Otherwise the server would go by our Accept header, which prefers JSON-LD. */
         if (!fc_url_query_get(page->url, "f", format) || fc_url_query_get(link, "f", format) ||
             fc_url_query_add(link, "f", "json")) {
             link_sink->add(link_sink->ctx, link);
@@ -220,12 +229,12 @@ static void next_pages(const struct fc_catalogue *catalogue, const struct fc_sou
     }
 }
 
-/* A server without filters may refuse the probe. As a DOCUMENT, it can fail without making the
- * harvest partial. */
-static enum fc_source_page_impact impact_of_loss(const char *url)
+/* A server without filters may refuse the probe. FC_SOURCE_PAGE_DOCUMENT lets that request fail
+ * without making the harvest partial. */
+static enum fc_source_page_impact missing_page_impact(const char *url)
 {
     char filter[FC_FETCH_URL_BYTES];
-    bool probe = is_counting(url) && asks_for_changes(url, filter);
+    bool probe = is_counting(url) && has_updated_filter(url, filter);
     return probe ? FC_SOURCE_PAGE_DOCUMENT : FC_SOURCE_PAGE_PARTIAL;
 }
 
@@ -247,6 +256,7 @@ static bool is_live(const struct fc_source_page *page)
            fc_json_skim_member(page->body, "id").len > 0;
 }
 
+/* Whether the source's URL has a parameter that may select only some of the records. */
 static bool is_filtered(const char *url)
 {
     static const char *const neutral[] = {"f", "limit", "lang", "sortby", NULL};
@@ -262,7 +272,7 @@ const struct fc_harvester fc_ogc_records_harvester = {.name = "ogc-records",
                                                       .recognises = recognises,
                                                       .read = read_page,
                                                       .find_next_pages = next_pages,
-                                                      .missing_page_impact = impact_of_loss,
+                                                      .missing_page_impact = missing_page_impact,
                                                       .may_cap_total = true,
                                                       .changes_url = changes_url,
                                                       .is_live = is_live,

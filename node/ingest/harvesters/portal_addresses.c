@@ -5,13 +5,16 @@
 #include "store/util/ascii.h"
 #include "store/util/url.h"
 
+/* The catalogue endpoints of three portal products: CKAN, udata and piveau. */
 #define CKAN   "api/3/action/package_search?rows=0"
 #define UDATA  "api/1/site/catalog.ttl"
 #define PIVEAU "datasets?valueType=metadata"
 
-/* `page` is the end of a path, in which "*" is any one segment and "#" a UUID. `catalogue` replaces
- * that end, or the whole path if it starts with a slash, and its "*" stands for the matched
- * segment. For example, /organizations/insee becomes /api/1/organizations/insee/catalog.ttl. */
+/* Each rule turns the address of a page into that of its catalogue. `page` is a pattern for the end
+ * of the path, in which "*" matches any one segment and "#" a UUID. `catalogue` replaces the
+ * matched part, or the whole path if it starts with a slash. A "*" in it stands for the segment
+ * that the wildcard matched. For example, /organizations/insee becomes
+ * /api/1/organizations/insee/catalog.ttl. */
 static const struct rule {
     const char *page, *catalogue;
     bool may_fail; /* the address is that of an API, which need not answer with 200 */
@@ -65,6 +68,7 @@ static bool strip_pattern(const char *pattern, struct fc_span *path, struct fc_s
         const struct fc_span segment = fc_span(slash, (size_t)(path->data + path->len - slash));
         if (wanted[1] == '*' || wanted[1] == '#') {
             *name = fc_span(slash + 1, segment.len - 1);
+            /* The name may be put into a quoted query value, which '&' or '"' would end. */
             if (name->len == 0 || (wanted[1] == '#' && !is_uuid(*name)) ||
                 memchr(name->data, '&', name->len) || memchr(name->data, '"', name->len)) {
                 return false;
@@ -88,6 +92,8 @@ static bool strip_language(struct fc_span *path)
            fc_ascii_letter(slash[2]);
 }
 
+/* Writes the catalogue's URL, or returns false if the rule does not match. With `without_language`,
+ * a language segment must precede the matched part, and is removed. */
 static bool apply_rule(const struct rule *rule, const char *url, bool without_language,
                        char out[FC_FETCH_URL_BYTES])
 {
@@ -121,9 +127,11 @@ bool fc_portal_address_next(const char *page, bool exists, size_t *cursor,
                                           "offset", "sort", "f",    NULL};
     char url[FC_FETCH_URL_BYTES];
     fc_url_query_without(page, neutral, url);
-    /* Any other parameter may select a part of the page's datasets, so no rule applies then. The
-     * cursor takes two steps per rule: the first is without the page's language, which would
-     * otherwise become part of every key. */
+    /* Any other parameter may select a part of the page's datasets, so no rule applies then.
+     *
+     * Each rule is tried twice, so the cursor counts two steps per rule. The first try removes a
+     * language segment such as "/de", which would otherwise become part of every harvested entry's
+     * key. The second keeps the path as it is. */
     while (!strchr(url, '?') && *cursor < 2 * (size_t)RULES) {
         const struct rule *rule = &rules[*cursor / 2];
         bool without_language = *cursor % 2 == 0;

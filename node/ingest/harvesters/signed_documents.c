@@ -42,8 +42,8 @@ struct publish_run {
     const struct fc_harvest *harvest;
     struct fc_harvest_counts *counts;
     struct fc_harvest_keys listed; /* the source's current keys */
-    struct fc_batch *batch;
-    uint64_t done;
+    struct fc_batch *batch;        /* collects the documents and signs them as deltas */
+    uint64_t done;                 /* documents handled, for the progress display */
 };
 
 static enum fc_err collect_key(void *ctx, const char *key, struct fc_span bytes)
@@ -79,8 +79,8 @@ static void on_rejected(void *ctx, const char *key, const char *text)
     run->harvest->fault(run->harvest->ctx, key, text); /* before the client reuses `text` */
     run->counts->failed++;
     enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
-    bool known = err != FC_E_MISSING && err != FC_E_WITHHELD;
-    if (known)
+    bool is_in_feed = err != FC_E_MISSING && err != FC_E_WITHHELD;
+    if (is_in_feed)
         run->counts->changed--;
     else
         run->counts->fresh--;
@@ -101,19 +101,20 @@ static enum fc_err publish_document(void *ctx, const char *key, struct fc_span b
     }
 
     enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
-    bool known = err == FC_OK, same = known && fc_span_eq(fc_buf_span(&existing), bytes);
+    bool is_in_feed = err == FC_OK, same = is_in_feed && fc_span_eq(fc_buf_span(&existing), bytes);
     fc_buf_finish(&existing);
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         return err;
 
     if (same)
         run->counts->unchanged++;
-    else if (known)
+    else if (is_in_feed)
         run->counts->changed++;
     else
         run->counts->fresh++;
 
-    if (harvest->dry_run && known && !same)
+    /* In a dry run, warn about labels that the change would invalidate. */
+    if (harvest->dry_run && is_in_feed && !same)
         fc_label_warnings_preview(harvest->publisher, key, bytes);
     err = FC_OK;
     if (!same && !harvest->dry_run)
@@ -138,7 +139,8 @@ static enum fc_err publish_all(struct publish_run *run, const struct fc_rdf *rdf
     return err;
 }
 
-/* Absent entries belong to this source until they are deleted. */
+/* Adds the source's earlier keys to its new key list. An entry that it no longer lists still
+ * belongs to it until the entry is deleted. */
 static enum fc_err keep_earlier_keys(struct publish_run *run)
 {
     const struct fc_harvest *harvest = run->harvest;

@@ -1,5 +1,6 @@
-/* Harvesting of signed documents, mainly credentials, which are published byte for byte rather than
- * as statements. A catalogue stores them by key as described in node/ingest/crawl/newest.h. */
+/* Harvesting of signed documents, mainly credentials. Converting them would break their signatures,
+ * so they are published byte for byte. During a harvest, the catalogue's RDF graph serves only as a
+ * container that holds them by key (node/ingest/crawl/newest.h). */
 #ifndef FC_NODE_INGEST_HARVESTERS_SIGNED_DOCUMENTS_H
 #define FC_NODE_INGEST_HARVESTERS_SIGNED_DOCUMENTS_H
 
@@ -12,8 +13,10 @@
 FC_MUST_USE enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place,
                                       struct fc_span bytes);
 
-/* The equivalent of fc_harvest_run for these documents. It deletes nothing; `harvest` must have
- * `mine` and `absent`. */
+/* Publishes the documents in `rdf` that are new or changed, as fc_harvest_run does for DCAT. It
+ * deletes nothing. `harvest->mine` must hold the keys that the source has published before.
+ * `harvest->absent` must be set, and receives those of them that are in the feed but not in
+ * `rdf`. */
 FC_MUST_USE enum fc_err fc_signed_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
                                       struct fc_harvest_counts *counts);
 
