@@ -13,10 +13,11 @@ struct reader {
     const struct fc_figure_spec *spec;
     struct fc_samples *samples;
     struct fc_strings settings; /* a text for each sample, to find it by */
+    /* which runs of each sweep were read, to detect gaps and duplicates */
     struct fc_sweep_coverage coverage;
     struct fc_warnings warnings;
     bool known[FC_FIGURE_OPTIONS_MAX]; /* some run has the measure, if only as null */
-    uint32_t failures;
+    uint32_t failures;                 /* runs that violated an invariant */
 };
 
 static const char *value_of(const struct fc_json_value *set, const char *scenario, const char *key)
@@ -44,7 +45,8 @@ static bool matches_where(const struct fc_run_row *row, const char *where)
            (fc_unit_read_values(key, texts, 2, numbers, &unit) && numbers[0] == numbers[1]);
 }
 
-/* "delivery", "gossipsub.iwant" or "classes.hub.delivery". */
+/* Finds a measure in a run's summary. A name such as "classes.hub.delivery" is looked up under that
+ * class of nodes. Any other, such as "delivery" or "gossipsub.iwant", is a member of "measures". */
 static const struct fc_json_value *find_measure(const struct fc_json_value *summary,
                                                 const char *name)
 {
@@ -96,6 +98,8 @@ static void read_warnings_and_classes(struct reader *reader, const struct fc_run
         reader->samples->traffic_note = fc_label_traffic_note(&run);
 }
 
+/* Adds one run's values to its sample, unless --where excludes the run. `row->sweep` is NULL for a
+ * run that was not part of a sweep. */
 static bool add_row(void *ctx, const struct fc_run_row *row)
 {
     struct reader *reader = ctx;
@@ -121,6 +125,7 @@ static bool add_row(void *ctx, const struct fc_run_row *row)
         double number = kind == FC_JSON_INT || kind == FC_JSON_REAL ? fc_json_as_real(value) : NAN;
         if (!fc_list_room_of(sample->values[i], sample->runs))
             return fc_fail_memory();
+        /* A value of 1e20 or more is treated as missing. */
         sample->values[i][sample->runs] = fabs(number) < 1e20 ? number : NAN;
         reader->known[i] = reader->known[i] || !isnan(number) || kind == FC_JSON_NULL;
     }

@@ -1,4 +1,6 @@
-/* The values of chosen measures in files of summaries, grouped by setting. */
+/* Reads the data for a figure from files of run summaries. Runs with the same scenario and the same
+ * overridden settings ("keys") differ only in their seeds, and form one "sample". A sample holds
+ * each run's value of each measure that is to be plotted. */
 #ifndef FC_SIM_STUDY_SAMPLES_H
 #define FC_SIM_STUDY_SAMPLES_H
 
@@ -8,18 +10,20 @@
 
 struct fc_sample {             /* runs that differ only in their seeds */
     struct fc_json_value *set; /* the scenario keys that were overridden, or NULL */
-    char *scenario;
-    uint64_t order;                        /* its place in its sweep, however shards are joined */
-    double *values[FC_FIGURE_OPTIONS_MAX]; /* of each measure and run; NAN: none */
+    char *scenario;            /* the scenario's name */
+    /* a sort key: the sweep's index, and then the number of the sample's first run */
+    uint64_t order;
+    double *values[FC_FIGURE_OPTIONS_MAX]; /* values[measure][run], or NAN if the run has none */
     uint32_t runs;
 };
 
 struct fc_samples {
     struct fc_sample *list; /* by `order` */
     uint32_t count;
-    struct fc_strings keys; /* those with more than one value, which may include "scenario" */
-    struct fc_class_names classes;
-    const char *traffic_note; /* NULL: no run needs one */
+    /* the keys whose values differ between samples; "scenario" counts as a key */
+    struct fc_strings keys;
+    struct fc_class_names classes; /* the names of the classes of nodes, for labels */
+    const char *traffic_note;      /* a caveat to show beside traffic measures, or NULL */
 };
 
 /* Reads the runs that match `spec->where`, and prints their warnings. On failure, prints an error

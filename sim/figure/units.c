@@ -6,8 +6,9 @@
 
 #include "sim/scenario/fields.h"
 
-/* Each list is in descending order. Sizes are in the unit that fc_quantity_parse returns, such as
- * millionths for shares. */
+/* Each list is in descending order. Sizes are in the unit that fc_quantity_parse returns:
+ * microseconds for durations, signed milliseconds for offsets, events per hour for rates,
+ * millionths for shares, and millionths per hour for turnovers. */
 static const struct fc_axis_unit durations[] = {
     {3.6e9, "h"}, {1e6, "s"}, {1e3, "ms"}, {1, "µs"}, {0}};
 static const struct fc_axis_unit offsets[] = {{3.6e6, "h"}, {1e3, "s"}, {1, "ms"}, {0}};
@@ -59,7 +60,9 @@ struct fc_axis_unit fc_unit_of_measure(const char *base, const double *values, u
                                       : (struct fc_axis_unit){1, ""};
 }
 
-/* Whether the key is known to have a unit even where its values show none: 0.05 is 5 %. */
+/* Whether the scenario format defines the key as a quantity of this kind. Its values then have a
+ * unit even if they show none: for links.loss, 0.05 is 5 %. The first part of a key names a section
+ * of the scenario, and the last part a field. */
 static bool is_of_kind(const char *key, enum fc_quantity_kind kind)
 {
     char name[64];
