@@ -180,6 +180,7 @@ static const struct fc_measure_info *find_info(const char *name, bool of_class)
 struct fc_measure_label fc_label_of_measure(const char *name)
 {
     struct fc_measure_label label = {0};
+    /* A class's measure is named "classes.CLASS.MEASURE". */
     bool of_class = fnmatch("classes.*.*", name, 0) == 0;
     const char *base_name = of_class ? strrchr(name, '.') + 1 : name;
     const struct fc_measure_info *info = find_info(base_name, of_class);
@@ -192,13 +193,14 @@ struct fc_measure_label fc_label_of_measure(const char *name)
         label.unit = is_share ? "share" : info->unit;
         label.traffic =
             fnmatch("@(bytes*|catch_up_bytes|heal_*|cross_*|edge_*)", base_name, FNM_EXTMATCH) == 0;
-    } else { /* a module's counter */
+    } else {
+        /* Any other measure is a protocol module's counter, named "MODULE.COUNTER". */
         bool is_time = fnmatch("*_us", base_name, 0) == 0;
         const char *dot = strchr(base_name, '.'), *counter = dot ? dot + 1 : base_name;
         if (dot)
             snprintf(label.text, sizeof label.text, "Counter of %.*s: ", (int)(dot - base_name),
                      base_name);
-        append_words(&label, counter, strlen(counter) - (is_time ? 3 : 0));
+        append_words(&label, counter, strlen(counter) - (is_time ? 3 : 0)); /* without "_us" */
         if (is_time)
             label.unit = "us";
         else
@@ -242,9 +244,12 @@ struct fc_measure_label fc_label_of_key(const char *key, const struct fc_class_n
     struct fc_measure_label label = {.unit = ""};
     char named[FC_LABEL_SIZE], class[FC_SUMMARY_CLASS_NAME_SIZE], field[64] = "settings";
     fc_label_name_class(key, names, named);
+    /* The key is "classes.CLASS.FIELD", or just "classes.CLASS", which keeps the default of
+     * `field`. */
     bool of_class = sscanf(named, "classes.%31[^.].%63s", class, field) >= 1;
     /* A module names its own parameters, so a pattern such as "*.view" must not apply to them. */
     const char *text = fnmatch("modules.*", key, 0) == 0 ? NULL : look_up(keys, key);
+    /* These section names are left out of labels. */
     if (fnmatch("@(federation|links|modules).*", key, FNM_EXTMATCH) == 0)
         key = strchr(key, '.') + 1;
 

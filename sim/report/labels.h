@@ -1,4 +1,6 @@
-/* Readable names of measures and scenario keys, for the axes and legends of figures. */
+/* Readable names for the axes and legends of figures. There are labels for measures, which are the
+ * numeric results of a run, and for the keys of a scenario, such as "federation.nodes". A class is
+ * a named group of nodes in a scenario. */
 #ifndef FC_SIM_LABELS_H
 #define FC_SIM_LABELS_H
 
@@ -8,8 +10,10 @@ enum { FC_LABEL_SIZE = 192 };
 
 struct fc_measure_label {
     char text[FC_LABEL_SIZE]; /* "Latency, 99th percentile": without a unit */
-    const char *unit;         /* of a measure's values: "us", "B", "share", "1", or "" for counts */
-    bool traffic;             /* the measure depends on the bytes that nodes send */
+    /* The unit of a measure's values: "us", "B" (bytes), "share" (a fraction of the whole), "1"
+     * (any other dimensionless number), or "" for counts. */
+    const char *unit;
+    bool traffic; /* the measure depends on the bytes that nodes send */
 };
 
 /* Returns the label of a measure, even of one outside the measure table, such as
@@ -26,14 +30,16 @@ struct fc_class_names {
  * its name. */
 void fc_class_names_add(struct fc_class_names *names, const struct fc_summary *run);
 
-/* "classes.hub.count" for "classes.0.count"; other keys are copied. */
+/* Copies a key to `out`, with a class's index replaced by its name. For example, "classes.0.count"
+ * becomes "classes.hub.count". */
 void fc_label_name_class(const char *key, const struct fc_class_names *names,
                          char out[FC_LABEL_SIZE]);
 
 /* "Number of nodes" for "federation.nodes", "Nodes of class hub" for "classes.0.count". */
 struct fc_measure_label fc_label_of_key(const char *key, const struct fc_class_names *names);
 
-/* Returns the caveat to show beside a run's traffic if its nodes are light, or else NULL. */
+/* Light nodes model only part of a real node's traffic. Returns a caveat that says so if the run
+ * used them, or else NULL. */
 const char *fc_label_traffic_note(const struct fc_summary *run);
 
 #endif

@@ -14,8 +14,9 @@
 
 #include "sim/results/priv.h"
 
-/* Makes a delta that had reached every node wait for newcomers. Its latencies and hops are final,
- * so it needs only the two bitmaps. */
+/* Reopens a closed delta, so that a newcomer can wait for it. All nodes are marked as having it,
+ * and none as wanting it. The rest of its `flight` is not needed, because its latencies and hop
+ * counts are final. Returns false when out of memory. */
 static bool reopen(struct fc_results *results, uint32_t index)
 {
     struct fc_result_delta *delta = &results->deltas[index];
@@ -46,15 +47,15 @@ static void add_backlog(struct fc_results *results, uint32_t node)
     for (uint32_t i = 0; i < results->delta_count; i++) {
         struct fc_result_delta *delta = &results->deltas[i];
         uint32_t *newest = &results->feed_open[delta->feed];
-        /* Each feed's list of open deltas is rebuilt, to keep it in order. Empty it at the feed's
-         * first delta. */
+        /* Reopened deltas must enter their feed's list in order of age, so this loop rebuilds all
+         * the lists. Each is emptied at its feed's first delta, which has no `older` one. */
         if (delta->older == FC_RESULTS_NONE)
             *newest = FC_RESULTS_NONE;
-        const bool has_it = delta->preloaded && node < results->config.seeded;
+        const bool was_seeded = delta->preloaded && node < results->config.seeded;
         const bool is_waived =
             results->nodes[delta->node].left || results->nodes[delta->node].dishonest;
         const bool is_closed = !delta->flight.have;
-        if (is_closed && (has_it || is_waived))
+        if (is_closed && (was_seeded || is_waived))
             continue;
         if (is_closed && !reopen(results, i))
             continue;
@@ -66,7 +67,9 @@ static void add_backlog(struct fc_results *results, uint32_t node)
             results->deltas[*newest].open_newer = i;
         *newest = i;
 
-        if (delta->node == node || has_it)
+        /* The newcomer waits for the delta, unless it published the delta itself or started with
+         * it. */
+        if (delta->node == node || was_seeded)
             continue;
         delta->flight.wanted[node / 64] |= mask;
         delta->flight.have[node / 64] &= ~mask;
@@ -93,6 +96,7 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
     if (first && node < results->config.seeded)
         return;
 
+    /* Count the open deltas that the node lacks. */
     for (uint32_t i = 0; i < results->open_count; i++) {
         const struct fc_result_delta *delta = &results->deltas[results->open[i]];
         uint64_t missing_bits = delta->flight.wanted[node / 64] & ~delta->flight.have[node / 64];
@@ -115,6 +119,8 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
 void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t node, uint32_t delta)
 {
     struct fc_result_catch_up *row = fc_catch_up_of(results, node);
+    /* Deltas are numbered in order of publication, and `published` is their count at the node's
+     * start. */
     if (!row || delta >= row->published)
         return;
     row->pending--;
@@ -133,6 +139,8 @@ void fc_catch_up_waive(struct fc_results *results, uint64_t at_us, uint32_t delt
             fc_catch_up_advance(results, at_us, 64 * word + (uint32_t)__builtin_ctzll(bits), delta);
 }
 
+/* Fills in the catch-up measures in `value`, which is indexed by enum fc_measure. Only completed
+ * catch-ups that began after the warm-up (`measure_us`) count. */
 void fc_catch_up_summarize(const struct fc_results *results, double *value)
 {
     uint64_t count = 0, sum_us = 0, max_us = 0, bytes = 0;

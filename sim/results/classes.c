@@ -1,4 +1,6 @@
-/* Results per class of nodes. */
+/* Results per class of nodes. A class is a named group of nodes in the scenario, such as the hubs.
+ * Deliveries are counted for each class during the run, and the other measures are summed from its
+ * nodes at the end. */
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
@@ -34,6 +36,7 @@ void fc_results_add_class(struct fc_results *results, const char *name)
     results->classes[results->class_count++] = class;
 }
 
+/* Records a node's class, its bandwidths, and the time that it takes to verify a message. */
 void fc_results_member(struct fc_results *results, uint32_t node,
                        const struct fc_results_member *member)
 {
@@ -112,7 +115,8 @@ static void finish_class(struct fc_result_class *class)
             latency->count > 0 ? (double)fc_histogram_quantile(latency, quantiles[i]) : NAN;
     value[FC_CLASS_MEASURE_LATENCY_MAX_US] = latency->count > 0 ? (double)latency->max : NAN;
 
-    /* These measures were sums, and become means per node. */
+    /* The measures in this range (bytes sent, bytes received and degree) were sums, and become
+     * means per node. The store size is averaged only over the nodes that have a store. */
     for (int i = FC_CLASS_MEASURE_BYTES_UP; i <= FC_CLASS_MEASURE_DEGREE_MEAN; i++)
         value[i] = ratio(value[i], value[FC_CLASS_MEASURE_NODES]);
     value[FC_CLASS_MEASURE_STORE_BYTES] = ratio(value[FC_CLASS_MEASURE_STORE_BYTES], class->stores);
@@ -138,6 +142,7 @@ void fc_results_finish_classes(struct fc_results *results, struct fc_summary *su
 
 /* -- writing ---------------------------------------------------------------------------------- */
 
+/* Appends a CSV row for each class from `*next` on, and advances `*next`. */
 void fc_results_class_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out)
 {
     for (; *next < results->class_count; ++*next) {
@@ -150,6 +155,8 @@ void fc_results_class_rows(const struct fc_results *results, uint32_t *next, str
     }
 }
 
+/* Appends the values from fc_results_member to a node's CSV row. An unlimited bandwidth (0) is left
+ * empty. */
 void fc_results_class_columns(const struct fc_result_node *node, struct fc_buf *out)
 {
     fc_csv_text(out, node->class ? node->class->summary.name : "");

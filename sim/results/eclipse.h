@@ -1,4 +1,6 @@
-/* Eclipse results: what became of each newcomer that joined with a bootstrap list. */
+/* The results of eclipse attacks on newcomers. A newcomer joins knowing only the peers in its
+ * bootstrap list. It is "eclipsed" if it does not get a head of any honest participant's feed in
+ * time. */
 #ifndef FC_SIM_RESULTS_ECLIPSE_H
 #define FC_SIM_RESULTS_ECLIPSE_H
 
@@ -14,11 +16,12 @@ enum fc_eclipse_verdict { FC_ECLIPSE_UNKNOWN, FC_ECLIPSE_NO, FC_ECLIPSE_YES };
 
 struct fc_eclipse_row {
     uint32_t node;
-    uint32_t *peers; /* its bootstrap list */
-    uint32_t peer_count, dishonest_peers;
+    uint32_t *peers;                      /* its bootstrap list */
+    uint32_t peer_count, dishonest_peers; /* the list's length, and how many in it are dishonest */
     uint64_t joined_us;
-    /* When it got its first honest head, and the last of those that existed when it joined. */
-    uint64_t first_head_us, all_heads_us; /* or FC_ECLIPSE_NEVER */
+    /* When it got its first head of an honest feed, and when it had all such heads that existed
+     * when it joined. Each is FC_ECLIPSE_NEVER if that did not happen. */
+    uint64_t first_head_us, all_heads_us;
     enum fc_eclipse_verdict verdict;
 };
 

@@ -15,13 +15,14 @@ enum { FRESHNESS_ROWS_MAX = 1000000, LETTERS = 26, CHUNK_BYTES = 1 << 16 };
 
 /* The working memory of one sample. */
 struct census {
-    uint32_t classes;
+    uint32_t classes;   /* the number of classes, at least 1 */
     uint32_t countries; /* how many have a number; number 0 stands for no country */
-    uint16_t country_number[LETTERS * LETTERS]; /* by code; 0: not seen yet */
+    uint16_t country_number[LETTERS * LETTERS]; /* by two-letter code; 0 if not seen yet */
     uint16_t *country_of;                       /* by node */
-    uint32_t *feeds, *receivers;                /* by class, then country */
+    /* The numbers of feeds and of receiving nodes in each class and country; see group_of. */
+    uint32_t *feeds, *receivers;
     uint64_t *counted; /* a bitmap of the nodes already counted as stale for one feed */
-    struct fc_freshness_row *cells; /* by origin, then receiver */
+    struct fc_freshness_row *cells; /* the counts for each pair of classes; see cell_of */
 };
 
 static uint32_t class_count(const struct fc_results *results)
@@ -35,6 +36,8 @@ static uint32_t class_of(const struct fc_results *results, uint32_t node)
     return class ? class->index : 0;
 }
 
+/* A sample has a row for each pair of classes. Returns how far apart samples must be for the whole
+ * run to stay near FRESHNESS_ROWS_MAX rows. */
 static uint64_t intervals_per_sample(const struct fc_results *results)
 {
     const uint64_t classes = class_count(results);
@@ -89,6 +92,8 @@ static bool is_receiver(const struct fc_results *results, uint32_t node)
     return (results->up_honest[node / 64] >> (node % 64)) & 1;
 }
 
+/* Whether the feeds of this host are counted: it must be honest, and must not have left for
+ * good. */
 static bool is_origin(const struct fc_results *results, uint32_t host)
 {
     return host != FC_RESULTS_NONE && !results->nodes[host].dishonest && !results->nodes[host].left;
@@ -242,6 +247,7 @@ void fc_freshness_summarize(const struct fc_results *results, struct fc_summary 
     struct fc_freshness_counts all = {0}, domestic = {0}, by_class[FC_SUMMARY_CLASSES_MAX] = {0};
     for (uint32_t i = 0; i < results->freshness.row_count; i++) {
         const struct fc_freshness_row *row = &results->freshness.rows[i];
+        /* Only samples between the end of the warm-up and the planned end of the run count. */
         if (row->at_us <= results->config.measure_us || row->at_us > results->config.run_us)
             continue;
         add_counts(&all, &row->all);

@@ -1,8 +1,13 @@
 /* Freshness and age of the nodes' copies of feeds, after Cho and Garcia-Molina, "Synchronizing a
- * database to improve freshness" (2000). A copy is one feed on one running, honest node other than
- * its host. It is stale while the node lacks one of the feed's deltas, and its age is the time
- * since the oldest of those was published. Copies are counted at the end of each interval of the
- * time series, by the class of the feed's host and the class of the node. */
+ * database to improve freshness" (2000).
+ *
+ * A feed's host is the node that publishes it. A copy is one feed on any other running, honest
+ * node. It is stale while the node lacks one of the feed's deltas, and its age is the time since
+ * the oldest of those was published. Freshness is the share of copies that are not stale.
+ *
+ * Copies are counted at the end of each interval of the time series. They are grouped by the class
+ * of the feed's host (the "origin") and the class of the node (the "receiver"). A class is a named
+ * group of nodes in the scenario. */
 #ifndef FC_SIM_RESULTS_FRESHNESS_H
 #define FC_SIM_RESULTS_FRESHNESS_H
 
@@ -18,7 +23,7 @@ struct fc_freshness_counts {
 
 struct fc_freshness_row {
     uint64_t at_us;
-    uint32_t origin, receiver;                /* classes; 0 if there are none */
+    uint32_t origin, receiver;                /* class indexes; 0 if the scenario has no classes */
     struct fc_freshness_counts all, domestic; /* domestic: host and node are in one country */
 };
 

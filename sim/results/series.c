@@ -1,5 +1,10 @@
-/* Time series: which nodes are behind at the end of each interval, and which faults have fully
- * healed. A delta is "open" while a node in its bitmap `wanted` is not yet in its bitmap `have`. */
+/* The time series of a run, which is divided into intervals of equal length. At the end of each,
+ * this records which nodes are behind, and from which injected faults the nodes have recovered.
+ *
+ * Each delta's `flight` has two bitmaps over the nodes: those that should get it (`wanted`), and
+ * those that `have` it. A delta is "open" while some node still waits for it, and `results->open`
+ * lists the open ones. The bitmap `up_honest` has the honest nodes that are running. All these
+ * bitmaps are `results->words` words long. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -36,6 +41,7 @@ uint32_t fc_results_missing(const struct fc_results *results, const struct fc_re
     return count;
 }
 
+/* Logs a node's state (up, down or behind) in the current interval, if it has changed. */
 static void record_state(struct fc_results *results, uint32_t node, uint8_t state)
 {
     struct fc_result_node *entry = &results->nodes[node];
@@ -53,7 +59,8 @@ static void record_state(struct fc_results *results, uint32_t node, uint8_t stat
         (struct fc_result_change){results->interval_now, node, state};
 }
 
-/* At the end of an interval: finds the nodes that have lacked a delta for unusually long. */
+/* Takes the sample at the end of an interval. A node is "behind" if it lacks a delta that is at
+ * least `behind_us` old. `missing_pairs` counts all such pairs of a node and a delta. */
 static void sample_interval(struct fc_results *results, uint64_t at_us)
 {
     uint64_t *behind = results->scratch;
@@ -147,6 +154,8 @@ bool fc_results_is_converged(const struct fc_results *results)
 
 /* -- faults ----------------------------------------------------------------------------------- */
 
+/* Records the start of a fault that affects this many nodes. Returns its index for
+ * fc_results_fault_end, or FC_RESULTS_NONE if it could not be recorded. */
 uint32_t fc_results_fault(struct fc_results *results, uint64_t at_us, const char *what,
                           uint32_t nodes)
 {
@@ -164,6 +173,8 @@ uint32_t fc_results_fault(struct fc_results *results, uint64_t at_us, const char
     return results->fault_count++;
 }
 
+/* Records the end of a fault, and starts to measure the recovery. It notes the traffic so far and
+ * the bytes that the nodes lack, with which the recovery's traffic is later compared. */
 void fc_results_fault_end(struct fc_results *results, uint64_t at_us, uint32_t index)
 {
     fc_results_clock(results, at_us);

@@ -1,5 +1,9 @@
-/* Summaries of runs as one CSV table. Its columns are those of release 0.4 in their old places,
- * then the newer measures, the varied keys, and the measures of modules and classes. */
+/* Writes the summaries of runs as one CSV table, with a row for each run.
+ *
+ * The fixed columns come first. Those of release 0.4 keep their places, and newer measures follow
+ * them. The remaining columns depend on the runs: one for each scenario key that was varied, and
+ * one for each measure of a protocol module or a class of nodes. The caller therefore adds the
+ * columns of all runs before it writes the header. */
 #ifndef FC_SIM_RESULTS_SUMMARY_CSV_H
 #define FC_SIM_RESULTS_SUMMARY_CSV_H
 
@@ -15,8 +19,9 @@ struct fc_summary_columns {
     } keys, measures;
 };
 
-/* These two skip names that have a column already. If they run out of memory,
- * fc_summary_write_csv_header later marks its buffer as failed. */
+/* These add a column for a varied key, and columns for a run's module and class measures. Both skip
+ * names that have a column already. If they run out of memory, fc_summary_write_csv_header later
+ * marks its buffer as failed. */
 void fc_summary_columns_add_key(struct fc_summary_columns *columns, struct fc_span key);
 void fc_summary_columns_add_measures(struct fc_summary_columns *columns,
                                      const struct fc_summary *summary);
