@@ -1,5 +1,9 @@
-/* The symbol table of a context: a hash table of the terms that it defines, which also caches
- * lookups in outer contexts. */
+/* The symbol table of a JSON-LD context. Contexts form a chain: each one stores only the terms that
+ * it defines itself, and inherits the rest from its `outer` context. A "symbol" pairs a name with
+ * the definition in force, if any. fc_ld_ensure_symbol also adds symbols for inherited and
+ * undefined names, so that the next lookup need not walk the chain.
+ *
+ * fc_ld_spend and fc_ld_spend_unchecked charge "steps" to the document's work budget. */
 
 #include "store/rdf/jsonld/reader.h"
 
@@ -8,6 +12,7 @@ struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_contex
     struct fc_ld_context *context = fc_arena_alloc(ld->current_arena, sizeof *context);
     if (!context)
         return NULL;
+    /* Inherit the settings, such as the base IRI, but start with no symbols and empty caches. */
     *context = *outer;
     context->outer = outer;
     context->symbols = (struct fc_ld_table){0};
@@ -39,8 +44,9 @@ struct fc_ld_symbol *fc_ld_find_own_symbol(const struct fc_ld_context *context, 
 }
 
 /* Finds a symbol in this context only, and charges collisions to the work budget. */
-static inline struct fc_ld_symbol *find_own(struct fc_ld *ld, const struct fc_ld_context *context,
-                                            struct fc_span name, uint32_t hash)
+static inline struct fc_ld_symbol *find_in_context(struct fc_ld *ld,
+                                                   const struct fc_ld_context *context,
+                                                   struct fc_span name, uint32_t hash)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(&context->symbols.index, hash);
     struct fc_ld_symbol *symbol = probe_for(context, name, &probe);
@@ -53,13 +59,14 @@ static struct fc_ld_symbol *find_inherited(struct fc_ld *ld, const struct fc_ld_
                                            struct fc_span name, uint32_t hash)
 {
     struct fc_ld_symbol *symbol = NULL;
-    /* In lossless mode, contexts outlive a document, so symbols that earlier documents cached can
-     * end the search early. Charge for the whole chain regardless. */
+    /* In lossless mode (lossless.h), contexts outlive a document, so symbols that earlier documents
+     * cached can end the search early. That must not help a document to stay within its budget, so
+     * the whole chain is charged regardless. */
     if (ld->lossless && context)
         fc_ld_spend_unchecked(ld, context->depth);
     for (; context && !symbol; context = context->outer) {
         fc_ld_spend_unchecked(ld, 1);
-        symbol = find_own(ld, context, name, hash);
+        symbol = find_in_context(ld, context, name, hash);
     }
     return symbol;
 }
@@ -84,10 +91,12 @@ static enum fc_err add_symbol(struct fc_ld *ld, struct fc_ld_context *context, s
 enum fc_err fc_ld_ensure_symbol(struct fc_ld *ld, struct fc_ld_context *context,
                                 struct fc_span name, uint32_t hash, struct fc_ld_symbol **out)
 {
-    *out = find_own(ld, context, name, hash);
+    *out = find_in_context(ld, context, name, hash);
     enum fc_err err = fc_ld_spend(ld, 1);
     if (*out || err != FC_OK)
         return err;
+    /* In lossless mode, allocations between these two calls come from the arena that holds the
+     * context, which outlives the document. */
     const struct fc_ld_cache_mark saved = fc_ld_cache_enter(ld);
     err = add_symbol(ld, context, name, hash, out);
     fc_ld_cache_leave(ld, saved);

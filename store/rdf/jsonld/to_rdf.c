@@ -15,6 +15,7 @@ static enum fc_err emit_value(const struct fc_ld_emitter *emitter, const struct 
 enum fc_err fc_ld_emit(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                        const struct fc_ld_part *p, const struct fc_ld_part *o)
 {
+    /* A term without text, such as an @id that expanded to null, drops the statement. */
     if (!s->term.text.data || !p->term.text.data || !o->term.text.data ||
         !emitter->graph.term.text.data)
         return FC_OK;
@@ -67,6 +68,8 @@ static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *cac
     return FC_OK;
 }
 
+/* Fills `*out` with the node's IRI or blank node. A node without @id gets a new label. That label
+ * is stored in `node->id`, with `has_id` left false, so that later calls give the same one. */
 enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
                                  struct fc_ld_part *out)
 {
@@ -169,6 +172,8 @@ static enum fc_err set_i18n_datatype(struct fc_ld *ld, const struct fc_ld_item *
 enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
                                const struct fc_ld_part *p, const struct fc_ld_item *item)
 {
+    /* Only a string with a @direction needs the reader's option for encoding directions.
+     * FC_LD_DROPPED gives an ordinary literal. */
     enum fc_ld_direction_mode mode =
         item->direction ? emitter->ld->options.direction : FC_LD_DROPPED;
     struct fc_ld_part literal = {.at = item->at};
@@ -219,19 +224,20 @@ enum fc_err fc_ld_emit_nodes(const struct fc_ld_emitter *emitter, const struct f
     return err;
 }
 
+/* Emits a reverse property: each of its values is the subject of a statement about `object`. */
 static enum fc_err emit_reverse(const struct fc_ld_emitter *emitter,
-                                const struct fc_ld_part *subject,
+                                const struct fc_ld_part *object,
                                 const struct fc_ld_property *property)
 {
     struct fc_ld_part p;
-    uint32_t cache_slot = 0, other_slot;
+    uint32_t predicate_slot = 0, referrer_slot;
     enum fc_err err = FC_OK;
-    fc_ld_part_from_id(&p, property->iri, property->at, &cache_slot);
+    fc_ld_part_from_id(&p, property->iri, property->at, &predicate_slot);
     for (struct fc_ld_item *item = property->items.first; item && err == FC_OK; item = item->next) {
-        struct fc_ld_part other = {0};
-        err = fc_ld_part_from_node(emitter->ld, item, &other_slot, &other);
+        struct fc_ld_part referrer = {0};
+        err = fc_ld_part_from_node(emitter->ld, item, &referrer_slot, &referrer);
         if (err == FC_OK)
-            err = fc_ld_emit(emitter, &other, &p, subject);
+            err = fc_ld_emit(emitter, &referrer, &p, object);
         if (err == FC_OK)
             err = emit_node(emitter, item);
     }
@@ -272,6 +278,7 @@ static enum fc_err emit_node(const struct fc_ld_emitter *emitter, struct fc_ld_i
     if (err != FC_OK || !node->graph.first)
         return err;
 
+    /* The contents of the node's @graph go into the graph that is named after the node. */
     struct fc_ld_emitter inner = *emitter;
     inner.graph = subject;
     return fc_ld_emit_nodes(&inner, &node->graph);
@@ -279,6 +286,7 @@ static enum fc_err emit_node(const struct fc_ld_emitter *emitter, struct fc_ld_i
 
 struct fc_ld_emitter fc_ld_make_emitter(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx)
 {
+    /* The empty IRI stands for the default graph. */
     return (struct fc_ld_emitter){ld, callback, ctx, iri_part("", NULL)};
 }
 

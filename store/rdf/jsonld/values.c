@@ -1,4 +1,10 @@
-/* Value Expansion, and the handling of map keys. */
+/* JSON-LD Value Expansion (API, 5.3), and the expansion of maps.
+ *
+ * `term` is the definition of the key that a value stands under, or NULL. It can give a scalar a
+ * datatype or a language, or turn a string into a reference to a node. Its @container can also
+ * declare that an object is a map, whose keys say something about the values under them. In a
+ * language map, for example, {"de": "Haus"} means {"@value": "Haus", "@language": "de"}. The key
+ * "@none" says nothing. */
 
 #include "store/rdf/jsonld/compact.h"
 #include "store/rdf/jsonld/reader.h"
@@ -114,7 +120,8 @@ static enum fc_err wrap_in_graph(struct fc_ld *ld, struct fc_ld_item **item)
     return FC_OK;
 }
 
-/* Adds the key as the first value of the property that the term's @index names. */
+/* Handles a term such as {"@container": "@index", "@index": "ex:code"}, where `index` is "ex:code".
+ * The map's key becomes the first value of that property of `item`. */
 static enum fc_err add_key_as_property(struct fc_ld *ld, struct fc_ld_context *context,
                                        struct fc_span index, const struct fc_json_view *key,
                                        struct fc_ld_item *item)
@@ -161,6 +168,8 @@ static enum fc_err add_key_as_type(struct fc_ld *ld, struct fc_ld_context *conte
     return FC_OK;
 }
 
+/* `key` is the map's member, and `*item_inout` is one of the items expanded from its value. With
+ * @container @graph, the item is first wrapped in a graph, and the key applies to that graph. */
 enum fc_err fc_ld_apply_map_key(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct fc_ld_term *term, const struct fc_json_view *key,
                                 struct fc_ld_item **item_inout)

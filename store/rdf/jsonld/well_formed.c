@@ -1,9 +1,11 @@
-/* The test for well-formed statements (API, 8.1), which consumers apply to what to_rdf.c emits. */
+/* Tests whether a statement from the JSON-LD processor is valid RDF (JSON-LD 1.1 API, 8.1). The
+ * processor emits malformed statements too, and leaves it to its caller to drop or repair them. */
 #include <string.h>
 
 #include "store/rdf/jsonld/jsonld.h"
 
-/* Checks the characters against RFC 3987; lenient readers accept more. */
+/* A stricter test than fc_rdf_iri_ok alone: it also refuses a second "#", and the characters that
+ * RFC 3987 excludes. */
 static bool is_iri(struct fc_span text)
 {
     unsigned fragments = 0;

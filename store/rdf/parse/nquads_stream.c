@@ -10,7 +10,9 @@ enum { LINE_BYTES_MAX = 4 * 1024 * 1024 };
 bool fc_rdf_stream_is_line_based(struct fc_span text)
 {
     const uint8_t *at = text.data, *end = at + text.len;
-    if (text.len > 1 && (at[0] == 0 || at[1] == 0 || at[0] >= 0xfe)) /* UTF-16 */
+    /* UTF-16 starts with a byte order mark (FE FF or FF FE), or has a zero byte in its first
+     * character. */
+    if (text.len > 1 && (at[0] == 0 || at[1] == 0 || at[0] >= 0xfe))
         return false;
     while (at < end) {
         size_t left = (size_t)(end - at);
@@ -23,7 +25,8 @@ bool fc_rdf_stream_is_line_based(struct fc_span text)
     return true;
 }
 
-/* Reports and blanks lines that are not valid UTF-8 or contain a zero byte. */
+/* Reports each line that is not valid UTF-8 or contains a zero byte, and overwrites it with spaces,
+ * so that the rest of the chunk can be parsed with the same line numbers. */
 static void blank_invalid_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_t len)
 {
     unsigned line = stream->diagnostics->lines_before;
@@ -51,6 +54,8 @@ static void blank_invalid_lines(const struct fc_rdf_stream *stream, uint8_t *tex
     }
 }
 
+/* Parses whole lines into a new graph, and passes that to the callback. The parser counts lines
+ * from the start of the chunk, so `lines_before` keeps the number of lines in earlier chunks. */
 static enum fc_err parse_chunk(const struct fc_rdf_stream *stream, struct fc_span chunk,
                                struct fc_error *error)
 {
@@ -100,6 +105,7 @@ enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf
     while (err == FC_OK && (text->len > 0 || !feof(stream->in))) {
         size_t complete_len = 0;
         err = fill_buffer(stream, text, &complete_len);
+        /* The file's last line needs no line break. */
         if (feof(stream->in))
             complete_len = text->len;
         if (err == FC_E_BOUND)
@@ -108,6 +114,7 @@ enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf
             blank_invalid_lines(stream, text->data, complete_len);
             err = parse_chunk(stream, fc_span(text->data, complete_len), error);
         }
+        /* Keep the incomplete last line for the next round. */
         memmove(text->data, text->data + complete_len, text->len - complete_len);
         text->len -= complete_len;
     }

@@ -13,7 +13,7 @@ enum { FC_RDF_CHUNK_BYTES = 1024 * 1024 };
 struct fc_rdf_stream {
     FILE *in;
     enum fc_rdf_syntax syntax;
-    const char *base;                       /* as for fc_rdf_read */
+    const char *base;                       /* for relative IRIs; may be NULL */
     struct fc_rdf_diagnostics *diagnostics; /* an invalid line is skipped and reported here */
     bool strict; /* an invalid line is fatal, as in fc_rdf_read_strictly */
     void *ctx;

@@ -19,6 +19,7 @@ void fc_rdf_lines_begin(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, co
 {
     if (!lines)
         return;
+    /* Only the number of statements that the graph already has is wanted. */
     (void)fc_rdf_all(rdf, &lines->marked);
     lines->row = 0;
     if (fc_list_room_of(lines->sources, lines->source_count))
@@ -60,7 +61,8 @@ static int compare_triples(const struct fc_rdf_triple *a, const struct fc_rdf_tr
     return (a->o > b->o) - (a->o < b->o);
 }
 
-/* By statement; then known lines first, in the order of recording. */
+/* Orders item indexes by statement. Among repetitions of one statement, those with a known line
+ * come first, and then the one recorded earliest. */
 static int compare_items(const void *a, const void *b, void *ctx)
 {
     const struct fc_rdf_line *items = ctx;
@@ -79,6 +81,7 @@ static bool is_chosen(const uint8_t *subjects, fc_rdf_id s)
 /* Finds the earliest item of each chosen subject, preferring those whose line is known. */
 static void add_starts(struct fc_rdf_lines *lines)
 {
+    /* Each round handles one subject, whose items are order[i] to order[end - 1]. */
     for (size_t i = 0, end; i < lines->order_count; i = end) {
         const fc_rdf_id s = lines->items[lines->order[i]].triple.s;
         size_t first = lines->order[i];
@@ -150,6 +153,8 @@ struct fc_rdf_location fc_rdf_lines_find(const struct fc_rdf_lines *lines,
 {
     size_t item = triple.p == FC_RDF_NONE ? SIZE_MAX : find_value(lines, triple);
     if (item == SIZE_MAX) {
+        /* Fall back to the subject's earliest item. With `p` and `o` 0, this key sorts before the
+         * subject's other statements. */
         const struct fc_rdf_triple subject = {.s = triple.s};
         const size_t at = lower_bound(lines, lines->starts, lines->start_count, subject);
         if (at == lines->start_count || lines->items[lines->starts[at]].triple.s != triple.s)

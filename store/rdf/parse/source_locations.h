@@ -1,21 +1,25 @@
-/* Source locations of statements, for reports that point into the input. A parser records them only
- * if it is given this table (struct fc_rdf_from). */
+/* Source locations of RDF statements, for reports that point into the input. A parser records them
+ * only if it is given this table (struct fc_rdf_from).
+ *
+ * Call fc_rdf_lines_begin for each input file, and then read the file. Afterwards, call
+ * fc_rdf_lines_select once to build an index, and fc_rdf_lines_find for each lookup. */
 #ifndef FC_STORE_RDF_PARSE_SOURCE_LOCATIONS_H
 #define FC_STORE_RDF_PARSE_SOURCE_LOCATIONS_H
 
 #include "store/rdf/graph/rdf.h"
 
-/* The location of one statement. */
+/* The line of one statement. If the triple's `p` and `o` are FC_RDF_NONE, it is instead the line on
+ * which the description of the subject begins. */
 struct fc_rdf_line {
-    struct fc_rdf_triple triple; /* p and o are FC_RDF_NONE where a node's description begins */
-    uint32_t line;               /* 0 if unknown */
+    struct fc_rdf_triple triple;
+    uint32_t line; /* 0 if unknown */
 };
 
 /* An input file. */
 struct fc_rdf_source {
     const char *name; /* borrowed */
-    size_t first;     /* the index of its first item */
-    bool rows;        /* its lines are the rows of a table */
+    size_t first;     /* the index in `items` of its first location */
+    bool rows;        /* it is a spreadsheet, so line numbers are row numbers */
 };
 
 /* The table of locations. Start with a zeroed struct, and free it with fc_rdf_lines_finish. */
@@ -24,11 +28,16 @@ struct fc_rdf_lines {
     size_t count, cap;
     struct fc_rdf_source *sources;
     size_t source_count;
-    size_t marked;  /* statements of the graph that fc_rdf_lines_mark has seen */
-    uint32_t row;   /* the row that later statements come from */
-    bool failed;    /* out of memory; sticky */
-    size_t *order;  /* indexes of the items that fc_rdf_lines_select chose, sorted by statement */
-    size_t *starts; /* the first item of each of their subjects; in the same allocation */
+    /* For fc_rdf_lines_mark: how many statements the graph had at the last call, and the row that
+     * was given then. */
+    size_t marked;
+    uint32_t row;
+    bool failed; /* out of memory; sticky */
+    /* The index that fc_rdf_lines_select builds. Both arrays hold positions in `items`, and share
+     * one allocation. `order` has all selected items, sorted by statement. `starts` has the
+     * earliest item of each selected subject. */
+    size_t *order;
+    size_t *starts;
     size_t order_count, start_count;
 };
 
@@ -41,8 +50,9 @@ void fc_rdf_lines_begin(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, co
 /* Records the line of a statement, for parsers. */
 void fc_rdf_lines_add(struct fc_rdf_lines *lines, struct fc_rdf_triple triple, uint32_t line);
 
-/* For converters: the statements that are added to `rdf` from now on come from this row of a table,
- * or from none if it is 0. They are recorded by the next call, so end with a call for row 0. */
+/* For converters of spreadsheets, which add statements to `rdf` directly. Call this before each
+ * row, with its number, or with 0 for statements that come from no row. Each call records the
+ * statements that were added since the previous one, so end with a call for row 0. */
 void fc_rdf_lines_mark(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, uint32_t row);
 
 /* Prepares lookups for the subjects in `subjects`, a bitmap indexed by term id, or for all if it is

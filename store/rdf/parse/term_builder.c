@@ -1,5 +1,10 @@
-/* In the reader, `odds` is the list of warnings, which is NULL in strict mode, and `fault` is the
- * fatal error. fc_rdf_say sets that error, with a line and column, unless it is already set. */
+/* In struct fc_rdf_reader, `odds` is the list of warnings, which is NULL in strict mode, and
+ * `fault` is the fatal error. fc_rdf_say sets that error, with a line and column, unless it is
+ * already set.
+ *
+ * The labels of blank nodes have three forms: a label from the document, ":7" for a node without
+ * one, and "?text" for a node whose IRI could not be resolved. After the first document, each also
+ * gets the document's number as a prefix, as in "2/?text". */
 #include "store/rdf/parse/term_builder.h"
 
 #include <stdlib.h>
@@ -21,6 +26,7 @@ enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnost
     if (!fc_rdf_is_strict(reader)) {
         struct fc_rdf_diagnostic *diagnostic =
             fc_rdf_diagnostics_add(reader->odds, kind, text, detail);
+        /* If the input is parsed in chunks, `lines_before` counts the lines of the earlier ones. */
         if (diagnostic)
             diagnostic->line = reader->odds->lines_before + reader->line_of(reader->ctx, text);
         return FC_OK;
@@ -36,6 +42,7 @@ static struct fc_span empty_span(void)
     return fc_span("", 0);
 }
 
+/* Explains FC_E_BOUND from the graph: either this term is too long, or all terms together are. */
 static void report_limit(struct fc_rdf_reader *reader, const struct fc_rdf_term *term)
 {
     unsigned line = reader->line_of(reader->ctx, term->text);
@@ -111,6 +118,7 @@ enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, s
     struct fc_span reference = fc_buf_span(&repaired);
     if (err == FC_OK && (fc_iri_is_absolute(reference) || reader->base.len > 0))
         fc_iri_resolve(reader->base, reference, iri);
+    /* Warn if the repair changed the text. `iri` is empty if it could not be resolved. */
     if (err == FC_OK && iri->len > 0 && !fc_span_eq(reference, text))
         err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_IRI, text, fc_buf_span(iri));
     fc_buf_finish(&repaired);
@@ -282,6 +290,7 @@ static enum fc_err check_date(struct fc_rdf_reader *reader, const struct fc_rdf_
     if (fc_date_parse(literal->text, FC_DATE_XSD, &parsed) ||
         fc_date_parse(literal->text, FC_DATE_ISO8601, &parsed))
         return FC_OK;
+    /* The last argument is an example of the right form, for the message. */
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATE, literal->text,
                              fc_span_str(is_time ? "2026-03-31T10:00:00Z" : "2026-03-31"));
 }
@@ -331,6 +340,7 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
             line = reader->line_of(reader->ctx, empty_span());
         fc_rdf_lines_add(reader->lines, (struct fc_rdf_triple){s, p, o}, line);
     }
+    /* The graph returns FC_E_FORMAT for a term that is not allowed in its position. */
     if (err != FC_E_FORMAT)
         return err;
     return fc_rdf_diagnostic(
@@ -338,6 +348,7 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
         fc_span_str("a statement has a literal where a node is required: skipped"));
 }
 
+/* The terms that are the subject of some statement. */
 struct subject_set {
     const struct fc_rdf *rdf;
     uint8_t *subjects; /* a bit for each term */

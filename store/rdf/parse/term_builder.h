@@ -1,10 +1,13 @@
-/* Term construction, shared by all parsers: validates and repairs terms and adds them to a graph.
- * With a diagnostics list (lenient mode), a malformed value is repaired or skipped with a warning;
- * without one (strict mode) it is an error.
+/* Builds RDF terms (IRIs, blank nodes and literals) for all parsers: validates and repairs them,
+ * and adds them to a graph. With a diagnostics list (lenient mode), a malformed value is repaired
+ * or skipped with a warning; without one (strict mode) it is an error.
  *
- * The fc_rdf_take_* functions with an `id` parameter intern a term and give its id, or FC_RDF_NONE
- * after reporting an invalid one. They return FC_E_FORMAT or FC_E_BOUND with details in
- * `reader->fault`, or FC_E_NOMEM. */
+ * The fc_rdf_take_* functions take what a parser has read into the graph. Those with an `id`
+ * parameter intern a term and give its id, or FC_RDF_NONE after reporting an invalid one. They
+ * return FC_E_FORMAT or FC_E_BOUND with details in `reader->fault`, or FC_E_NOMEM.
+ *
+ * A node is "unresolved" if its IRI is relative without a base, or has an unknown prefix. Lenient
+ * mode replaces it with a blank node, so that its statements are kept. */
 #ifndef FC_STORE_RDF_PARSE_TERM_BUILDER_H
 #define FC_STORE_RDF_PARSE_TERM_BUILDER_H
 
@@ -15,16 +18,18 @@
 /* The state that all parsers share. All pointers are borrowed. */
 struct fc_rdf_reader {
     struct fc_rdf *rdf;
-    struct fc_error *fault;          /* receives the error that ends parsing */
-    struct fc_rdf_diagnostics *odds; /* collects the warnings; NULL in strict mode */
-    const struct fc_contexts *contexts;
-    struct fc_span document_base; /* the document's URL, or empty if unknown */
-    struct fc_span base;          /* the current base IRI; may be empty */
-    uint32_t document;            /* keeps the blank nodes of different documents apart */
-    fc_rdf_id graph;              /* the target graph, or FC_RDF_NONE for the default graph */
-    bool has_unresolved;          /* some unresolved IRIs became blank nodes */
-    uint32_t unlabelled_count;    /* counts the blank nodes without a label */
-    void *ctx;                    /* the parser's state, for `line_of` */
+    struct fc_error *fault;             /* receives the error that ends parsing */
+    struct fc_rdf_diagnostics *odds;    /* collects the warnings; NULL in strict mode */
+    const struct fc_contexts *contexts; /* extra JSON-LD contexts; may be NULL */
+    struct fc_span document_base;       /* the document's URL, or empty if unknown */
+    struct fc_span base;                /* the current base IRI; may be empty */
+    /* The number of this document among those read into the graph. It keeps their blank nodes
+     * apart. */
+    uint32_t document;
+    fc_rdf_id graph;           /* the target graph, or FC_RDF_NONE for the default graph */
+    bool has_unresolved;       /* some unresolved IRIs became blank nodes */
+    uint32_t unlabelled_count; /* counts the blank nodes without a label */
+    void *ctx;                 /* the parser's state, for `line_of` */
     /* Returns the line of a value that was just read, or 0 if it is unknown. */
     unsigned (*line_of)(void *ctx, struct fc_span text);
     struct fc_rdf_lines *lines; /* records the line of each statement; may be NULL */
@@ -42,8 +47,8 @@ FC_MUST_USE enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader,
                                           enum fc_rdf_diagnostic_kind kind, struct fc_span text,
                                           struct fc_span detail);
 
-/* Appends a text as an IRI, resolved against reader->base and repaired; nothing if it is relative
- * and there is no base. In strict mode it is only resolved. */
+/* Resolves `text` against `reader->base`, and appends the result to `iri`. Lenient mode also
+ * repairs it, with a warning. Appends nothing if the text is relative and there is no base. */
 FC_MUST_USE enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text,
                                         struct fc_buf *iri);
 
@@ -52,7 +57,8 @@ FC_MUST_USE enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_
 FC_MUST_USE enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri,
                                          fc_rdf_id *id);
 
-/* Interns an object IRI. Where `property` expects a file type, a bare word becomes a literal. */
+/* Interns an object IRI, like fc_rdf_take_node. In lenient mode, a bare word such as <CSV> becomes
+ * a literal if `property` expects a file type, as dct:format does. */
 FC_MUST_USE enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property,
                                            struct fc_span iri, fc_rdf_id *id);
 

@@ -1,5 +1,7 @@
 /* Internals of the RDF/XML parser, grouped by the file that implements them. xml.c runs expat and
- * passes its events to the grammar. */
+ * passes its events to the "grammar", a state machine that turns them into statements. The `reader`
+ * (term_builder.h) holds the target graph and collects problems. These are warnings in lenient
+ * mode, and errors in strict mode. */
 #ifndef FC_STORE_RDF_PARSE_XML_INTERNAL_H
 #define FC_STORE_RDF_PARSE_XML_INTERNAL_H
 
@@ -26,7 +28,7 @@ void fc_xml_names_finish(struct fc_xml_names *names);
 FC_MUST_USE enum fc_err fc_xml_names_declare(struct fc_xml_names *names, struct fc_span prefix,
                                              const char *iri, unsigned depth);
 
-/* Forgets what elements at this depth and below declared. */
+/* Removes the declarations of the element at `depth` and of the elements nested in it. */
 void fc_xml_names_leave(struct fc_xml_names *names, unsigned depth);
 
 /* Returns the namespace of a prefix, or NULL if it is not declared. The result is valid while its
@@ -38,7 +40,8 @@ struct fc_span fc_xml_split_name(const char *name, struct fc_span *prefix);
 
 /* -- xml_attributes.c -------------------------------------------------------------------------- */
 
-/* A property attribute. Its strings are borrowed from the input and the namespace stack. */
+/* An attribute that states an RDF property, such as dct:title="x". Its strings are borrowed from
+ * the input and the namespace stack. */
 struct fc_xml_attribute {
     const char *ns, *value;
     struct fc_span local;
@@ -46,15 +49,16 @@ struct fc_xml_attribute {
 
 /* The attributes of one element. */
 struct fc_xml_attributes {
-    /* The values of RDF's syntax attributes, each NULL if absent. */
+    /* The values of rdf:ID, rdf:about, rdf:nodeID, rdf:resource, rdf:datatype and rdf:parseType.
+     * Each is NULL if absent. */
     const char *id, *about, *node_id, *resource, *datatype, *parse_type;
     struct fc_xml_attribute *properties; /* the property attributes; the caller frees the array */
     size_t count;
 };
 
-/* Classifies a NULL-terminated list of alternating names and values into a zeroed struct, and
- * reports invalid attributes. Free the array of properties even after a failure. Returns
- * FC_E_FORMAT with details in the reader, or FC_E_NOMEM. */
+/* Sorts an element's attributes into `*attributes`, which must be zeroed, and reports invalid ones.
+ * `pairs` has alternating names and values, and ends with NULL. Free the array of properties even
+ * after a failure. Returns FC_E_FORMAT with details in the reader, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_attributes_classify(struct fc_rdf_reader *reader,
                                                    const struct fc_xml_names *names,
                                                    const char **pairs,
@@ -109,7 +113,9 @@ unsigned fc_xml_grammar_line(const struct fc_xml_grammar *grammar);
 
 /* An XML literal being serialised. Start with a zeroed struct. */
 struct fc_xml_literal {
-    struct fc_buf text;           /* at most one byte longer than the limit for a term */
+    /* The output. It is cut off one byte past FC_RDF_TERM_BYTES_MAX, so that an overlong literal is
+     * still recognised as too long. */
+    struct fc_buf text;
     struct fc_xml_names declared; /* the namespaces in scope in `text` */
 };
 
