@@ -17,7 +17,7 @@ enum fc_mark {
     /* Set on the hash of a certificate with imposed keys, which the governors certified without the
      * participant's consent. The participant may sign on top of the heads that were signed under
      * that certificate (foreign_heads.h). */
-    FC_MARK_ADOPTED, /* on a certificate: the owner may sign on top of its heads */
+    FC_MARK_ADOPTED,
     /* Set on a hash of a provider and of another participant's imposed keys. The provider has
      * agreed that its named groups accept those keys. */
     FC_MARK_CONFIRMED,

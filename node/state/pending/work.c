@@ -32,7 +32,8 @@ struct fc_hash fc_work_stable_id(const struct fc_record *record)
 
     /* Rebuild the application that asks for this certificate. A participant's id derives from its
      * first keys. If the certificate has those keys, the application was for incarnation 1.
-     * Otherwise it asked to replace the keys, which an application expresses as incarnation 2. */
+     * Otherwise the keys have been replaced, and the application is assumed to name incarnation
+     * 2. */
     struct fc_hash id_from_keys = fc_participant_id(&granted.feed_key, &granted.recovery_key);
     struct fc_application application = {
         .wanted = {.federation = granted.federation,
