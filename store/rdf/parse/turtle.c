@@ -18,11 +18,11 @@ static enum fc_err read_object(struct fc_turtle *parser, fc_rdf_id *id);
 static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject);
 
 /* Returns the line of the next token, or 0 if lines are not recorded. */
-static inline unsigned next_line(struct fc_turtle *parser)
+static inline unsigned line_of_next_token(struct fc_turtle *parser)
 {
     if (!parser->reader->lines)
         return 0;
-    (void)fc_turtle_peek(&parser->lexer);
+    (void)fc_turtle_peek(&parser->lexer); /* skips white space and comments */
     return fc_turtle_line(&parser->lexer, parser->lexer.at);
 }
 
@@ -38,9 +38,9 @@ static enum fc_err enter_nesting(struct fc_turtle *parser)
 /* Reads "[ ... ]" as a new blank node. Sets `*empty` if there is nothing between the brackets. */
 static enum fc_err read_blank_node_properties(struct fc_turtle *parser, fc_rdf_id *id, bool *empty)
 {
-    const unsigned line = next_line(parser);
+    const unsigned line = line_of_next_token(parser);
     enum fc_err err = enter_nesting(parser);
-    parser->lexer.at++;
+    parser->lexer.at++; /* the "[" */
     if (err == FC_OK)
         err = fc_rdf_take_unlabelled(parser->reader, id);
     if (err == FC_OK)
@@ -59,25 +59,25 @@ static enum fc_err read_blank_node_properties(struct fc_turtle *parser, fc_rdf_i
 static enum fc_err read_collection(struct fc_turtle *parser, fc_rdf_id *id)
 {
     enum fc_err err = enter_nesting(parser);
-    fc_rdf_id cell = FC_RDF_NONE, next, item;
-    parser->lexer.at++;
+    fc_rdf_id last_cell = FC_RDF_NONE, new_cell, item;
+    parser->lexer.at++; /* the "(" */
     *id = parser->nil;
     while (err == FC_OK && !fc_turtle_accept(&parser->lexer, ')')) {
-        parser->reader->line = next_line(parser);
-        err = fc_rdf_take_unlabelled(parser->reader, &next);
-        if (err == FC_OK && cell == FC_RDF_NONE)
-            *id = next;
+        parser->reader->line = line_of_next_token(parser);
+        err = fc_rdf_take_unlabelled(parser->reader, &new_cell);
+        if (err == FC_OK && last_cell == FC_RDF_NONE)
+            *id = new_cell;
         else if (err == FC_OK)
-            err = fc_rdf_take_triple(parser->reader, cell, parser->rest, next);
+            err = fc_rdf_take_triple(parser->reader, last_cell, parser->rest, new_cell);
         if (err == FC_OK)
             err = read_object(parser, &item);
         if (err == FC_OK)
-            err = fc_rdf_take_triple(parser->reader, next, parser->first, item);
-        cell = next;
+            err = fc_rdf_take_triple(parser->reader, new_cell, parser->first, item);
+        last_cell = new_cell;
     }
-    /* An empty list has no cell, so this adds nothing for it. */
+    /* For an empty list, `last_cell` is FC_RDF_NONE, so this statement is dropped. */
     if (err == FC_OK)
-        err = fc_rdf_take_triple(parser->reader, cell, parser->rest, parser->nil);
+        err = fc_rdf_take_triple(parser->reader, last_cell, parser->rest, parser->nil);
     parser->depth--;
     return err;
 }
@@ -109,9 +109,10 @@ static enum fc_err read_object(struct fc_turtle *parser, fc_rdf_id *id)
     return fc_turtle_read_bare_term(parser, id);
 }
 
+/* Reads a predicate: an IRI, a prefixed name, or "a" (in lower case only) for rdf:type. */
 static enum fc_err read_property(struct fc_turtle *parser, fc_rdf_id *id)
 {
-    (void)fc_turtle_peek(&parser->lexer);
+    (void)fc_turtle_peek(&parser->lexer); /* skips white space and comments */
     if (!fc_turtle_accept_keyword(&parser->lexer, "a", false))
         return fc_turtle_read_iri(parser, true, id);
     *id = parser->type;
@@ -124,7 +125,8 @@ static bool allows_syntax(const struct fc_turtle *parser, enum fc_rdf_syntax syn
     return parser->syntax == syntax || !parser->lexer.strict;
 }
 
-/* After an object in N-Quads: the optional graph name. Only a full stop may follow it. */
+/* Reads the graph name that may follow an object in N-Quads, and makes it the target graph until
+ * the end of the statement. Only a full stop may follow it. */
 static enum fc_err read_graph_label(struct fc_turtle *parser)
 {
     uint8_t next = fc_turtle_peek(&parser->lexer);
@@ -152,12 +154,13 @@ static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject)
     do {
         err = read_property(parser, &property);
         do {
-            const unsigned line = next_line(parser);
+            const unsigned line = line_of_next_token(parser);
             parser->property = property;
             if (err == FC_OK)
                 err = read_object(parser, &object);
             if (err == FC_OK)
                 err = read_graph_label(parser);
+            /* The statement is recorded with the line on which its object began. */
             parser->reader->line = line;
             if (err == FC_OK)
                 err = fc_rdf_take_triple(parser->reader, subject, property, object);
@@ -166,6 +169,7 @@ static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject)
             err = fc_turtle_check_abbreviation(parser);
         } while (err == FC_OK);
 
+        /* Semicolons may be repeated, and one may follow the last property. */
         bool has_semicolon = false;
         while (err == FC_OK && fc_turtle_accept(&parser->lexer, ';')) {
             err = fc_turtle_check_abbreviation(parser);
@@ -184,7 +188,7 @@ static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject)
 static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf_id *subject)
 {
     bool is_bracketed = false, empty = true, may_name_graph = *is_graph;
-    const unsigned line = next_line(parser);
+    const unsigned line = line_of_next_token(parser);
     enum fc_err err;
     *is_graph = false;
     switch (fc_turtle_peek(&parser->lexer)) {
@@ -206,13 +210,15 @@ static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf
         return err;
 
     uint8_t next = fc_turtle_peek(&parser->lexer);
+    /* A graph's name is an IRI, a blank node label or "[]". `empty` is false only after brackets
+     * with properties in them. */
     *is_graph = may_name_graph && empty && next == '{';
     /* "[ :p :o ] ." needs no further properties. */
     const bool is_complete = is_bracketed && !empty && (next == '.' || next == '}');
     if (*is_graph || is_complete)
         return FC_OK;
     /* If the subject is on a line of its own, record that line as the start of its description. */
-    if (line != next_line(parser))
+    if (line != line_of_next_token(parser))
         fc_rdf_take_start(parser->reader, *subject, line);
     return read_properties(parser, *subject);
 }
@@ -265,6 +271,8 @@ static enum fc_err read_named_graph(struct fc_turtle *parser)
 static enum fc_err read_statement(struct fc_turtle *parser)
 {
     fc_rdf_id subject;
+    /* This starts as "a graph is allowed here". read_triples changes it to "a graph name was
+     * read". */
     bool is_graph = allows_syntax(parser, FC_RDF_TRIG);
     parser->seen_statement = true;
     if (is_graph && fc_turtle_peek(&parser->lexer) == '{')

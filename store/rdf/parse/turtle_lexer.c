@@ -9,6 +9,7 @@
 
 unsigned fc_turtle_line(struct fc_turtle_lexer *lexer, const uint8_t *at)
 {
+    /* Count from the position of the previous call, forwards or backwards. */
     for (; lexer->counted < at; lexer->counted++)
         lexer->line += *lexer->counted == '\n';
     for (; lexer->counted > at; lexer->counted--)
@@ -26,7 +27,7 @@ enum fc_err fc_turtle_syntax_error(struct fc_turtle_lexer *lexer, const uint8_t 
     return FC_E_FORMAT;
 }
 
-static uint32_t code_at(const struct fc_turtle_lexer *lexer, const uint8_t *at, unsigned *len)
+static uint32_t code_point_at(const struct fc_turtle_lexer *lexer, const uint8_t *at, unsigned *len)
 {
     return fc_char_decode(fc_span(at, (size_t)(lexer->end - at)), len);
 }
@@ -39,7 +40,7 @@ static const uint8_t *skip_name(const struct fc_turtle_lexer *lexer, const uint8
     at += fc_char_run_length(FC_BYTE_NAME, fc_span(at, (size_t)(lexer->end - at)));
     const uint8_t *end = at;
     for (;;) {
-        const uint32_t code = code_at(lexer, at, &len);
+        const uint32_t code = code_point_at(lexer, at, &len);
         if (code != '.' && !fc_char_is_name_part(code))
             return end;
         at += len;
@@ -60,7 +61,8 @@ uint8_t fc_turtle_peek(struct fc_turtle_lexer *lexer)
                 break;
         } else if (!lexer->strict && lexer->end - lexer->at >= 3 &&
                    memcmp(lexer->at, "\xef\xbb\xbf", 3) == 0) {
-            lexer->at += 2; /* the byte order mark of a concatenated file */
+            /* Skip the byte order mark of a concatenated file. The loop skips its third byte. */
+            lexer->at += 2;
         } else {
             return *lexer->at;
         }
@@ -78,7 +80,8 @@ bool fc_turtle_accept(struct fc_turtle_lexer *lexer, char c)
 
 bool fc_turtle_accept_keyword(struct fc_turtle_lexer *lexer, const char *word, bool any_case)
 {
-    if (lexer->at == lexer->end || (*lexer->at | 0x20) != word[0]) /* rejects most tokens quickly */
+    /* Comparing the first letter, in lower case, rejects most tokens quickly. */
+    if (lexer->at == lexer->end || (*lexer->at | 0x20) != word[0])
         return false;
     size_t len = strlen(word);
     const char *input = (const char *)lexer->at;
@@ -89,12 +92,13 @@ bool fc_turtle_accept_keyword(struct fc_turtle_lexer *lexer, const char *word, b
     if (order != 0)
         return false;
 
-    uint32_t next = code_at(lexer, lexer->at + len, &next_len);
+    /* The word is not a keyword if it goes on as a name, as "a" does in "a:b" and "ab". */
+    uint32_t next = code_point_at(lexer, lexer->at + len, &next_len);
     /* In "@prefix:", the colon is the prefix being declared and does not continue a name. */
     bool follows_at_sign = lexer->at > lexer->begin && lexer->at[-1] == '@';
     if ((next == ':' && !follows_at_sign) || fc_char_is_name_part(next))
         return false;
-    if (next == '.' && code_at(lexer, skip_name(lexer, lexer->at), &next_len) == ':')
+    if (next == '.' && code_point_at(lexer, skip_name(lexer, lexer->at), &next_len) == ':')
         return false; /* a prefix such as "a.b:" */
     lexer->token_start = lexer->at;
     lexer->at += len;
@@ -121,10 +125,12 @@ static bool read_unicode_escape(const struct fc_turtle_lexer *lexer, const uint8
     return true;
 }
 
-/* Appends the character of the Unicode escape at `*at`, and moves past it. In lenient mode, a
- * JSON-style surrogate pair is one character. Returns false without moving if there is no escape.
- * An escape for something that is not a character, such as a lone surrogate, is skipped and also
- * gives false. */
+/* Decodes the Unicode escape at `*at`. There are three outcomes:
+ * - For a valid escape, it appends the character, advances `*at`, and returns true.
+ * - For an escape that is not a character, such as a lone surrogate, it advances `*at` and returns
+ *   false.
+ * - If there is no escape, it leaves `*at` alone and returns false.
+ * In lenient mode, a JSON-style surrogate pair is one character. */
 static bool decode_unicode_escape(const struct fc_turtle_lexer *lexer, const uint8_t **at,
                                   struct fc_buf *scratch)
 {
@@ -144,7 +150,7 @@ static bool decode_unicode_escape(const struct fc_turtle_lexer *lexer, const uin
     return true;
 }
 
-/* Whether IRIREF excludes this byte. */
+/* Whether Turtle's grammar rule IRIREF excludes this byte. */
 static bool is_forbidden_in_iri(uint8_t c)
 {
     return c <= ' ' || c == '<' || c == '>' || c == '"' || c == '{' || c == '}' || c == '|' ||
@@ -156,19 +162,19 @@ static bool is_forbidden_in_iri(uint8_t c)
  * which lenient mode repairs later, so these alone do not end the search. */
 static const uint8_t *find_iri_end(const struct fc_turtle_lexer *lexer, bool *plain)
 {
-    bool has_newline = false, has_space = false, nested = false;
-    const uint8_t *first =
+    bool has_newline = false, has_space = false, has_inner_bracket = false;
+    const uint8_t *first_special =
         lexer->at +
         fc_char_run_length(FC_BYTE_IRI, fc_span(lexer->at, (size_t)(lexer->end - lexer->at)));
     *plain = true;
-    if (first < lexer->end && *first == '>') /* the usual case */
-        return first;
+    if (first_special < lexer->end && *first_special == '>') /* the usual case */
+        return first_special;
 
     for (const uint8_t *at = lexer->at; at < lexer->end; at++) {
         if (*at == '>') {
-            /* After an inner "<", as in "<<http://a>" and "<http://a/<id>>", a delimiter must
-             * follow. */
-            if (!nested || at + 1 == lexer->end || strchr(" \t\r\n,;.)]", at[1]))
+            /* After an inner "<", a ">" may just close that one, as in "<http://a/<id>>". It then
+             * ends the IRI only if a delimiter follows, as in "<<http://a> ." */
+            if (!has_inner_bracket || at + 1 == lexer->end || strchr(" \t\r\n,;.)]", at[1]))
                 return at;
             continue;
         }
@@ -181,7 +187,7 @@ static const uint8_t *find_iri_end(const struct fc_turtle_lexer *lexer, bool *pl
 
         if (is_forbidden_in_iri(*at)) {
             *plain = false;
-            nested = nested || *at == '<';
+            has_inner_bracket = has_inner_bracket || *at == '<';
             has_space = has_space || *at <= ' ';
             has_newline = has_newline || *at == '\n';
         }
@@ -220,17 +226,22 @@ enum fc_err fc_turtle_lex_iri(struct fc_turtle_lexer *lexer, struct fc_buf *scra
     return fc_buf_check(scratch);
 }
 
-/* Finds the end of a short string; NULL if it is unterminated. One that contains a line break must
- * be followed by a token that can follow a string, or it is taken to be unterminated. */
+/* Returns the closing quote of a "short" string, one that is not triple-quoted, or NULL if it is
+ * unterminated. Sets `*escaped` if it has a backslash.
+ *
+ * Turtle forbids line breaks in such a string. Lenient mode accepts them if the closing quote is
+ * followed by a token that can follow a string. Otherwise that quote probably opens the next
+ * string. */
 static const uint8_t *find_short_string_end(struct fc_turtle_lexer *lexer, uint8_t quote,
                                             bool *escaped, const char **warning)
 {
     const uint8_t *at = lexer->at + 1;
     bool has_newline = false;
-    const uint8_t *first = memchr(at, quote, (size_t)(lexer->end - at));
-    if (first && !memchr(at, '\\', (size_t)(first - at)) &&
-        !memchr(at, '\n', (size_t)(first - at)) && !memchr(at, '\r', (size_t)(first - at)))
-        return first; /* the usual case */
+    const uint8_t *next_quote = memchr(at, quote, (size_t)(lexer->end - at));
+    if (next_quote && !memchr(at, '\\', (size_t)(next_quote - at)) &&
+        !memchr(at, '\n', (size_t)(next_quote - at)) &&
+        !memchr(at, '\r', (size_t)(next_quote - at)))
+        return next_quote; /* the usual case */
 
     for (; at < lexer->end && *at != quote; at++) {
         has_newline = has_newline || *at == '\n' || *at == '\r';
@@ -266,7 +277,8 @@ static const uint8_t *find_long_string_end(struct fc_turtle_lexer *lexer, uint8_
     }
     if (at >= lexer->end)
         return NULL;
-    while (!lexer->strict && lexer->end - at > 3 && at[3] == quote) /* the text ends with a quote */
+    /* Lenient mode takes the last three of a longer run of quotes, so the text may end with one. */
+    while (!lexer->strict && lexer->end - at > 3 && at[3] == quote)
         at++;
     return at;
 }
@@ -274,6 +286,7 @@ static const uint8_t *find_long_string_end(struct fc_turtle_lexer *lexer, uint8_
 static enum fc_err unescape(struct fc_turtle_lexer *lexer, struct fc_span from,
                             struct fc_buf *scratch, const char **warning)
 {
+    /* Each of `letters`, after a backslash, stands for the same position in `characters`. */
     static const char letters[] = "tbnrf\"'\\", characters[] = "\t\b\n\r\f\"'\\";
     const uint8_t *at = from.data, *end = from.data + from.len;
     fc_buf_clear(scratch);
@@ -368,7 +381,7 @@ static const uint8_t *skip_local_name(const struct fc_turtle_lexer *lexer, bool 
     }
 
     for (;;) {
-        uint32_t code = code_at(lexer, at, &len);
+        uint32_t code = code_point_at(lexer, at, &len);
         if (code == '\\' && lexer->end - at > 1 && at[1] && strchr(may_be_escaped, at[1])) {
             *escaped = true;
             len = 2;
@@ -393,7 +406,7 @@ enum fc_err fc_turtle_lex_name(struct fc_turtle_lexer *lexer, struct fc_buf *scr
     bool escaped = false;
     const uint8_t *start = lexer->token_start = lexer->at;
     const uint8_t *colon =
-        fc_char_is_name_start(code_at(lexer, start, &len)) ? skip_name(lexer, start) : start;
+        fc_char_is_name_start(code_point_at(lexer, start, &len)) ? skip_name(lexer, start) : start;
     if (colon >= lexer->end || *colon != ':')
         return fc_turtle_syntax_error(lexer, start,
                                       "expected an IRI, a prefixed name or a literal");
@@ -423,8 +436,9 @@ enum fc_err fc_turtle_lex_blank(struct fc_turtle_lexer *lexer, struct fc_span *l
 {
     unsigned len;
     lexer->token_start = lexer->at;
+    /* The label starts after "_:". The colon is checked below. */
     const uint8_t *start = lexer->at + 2;
-    uint32_t first = start <= lexer->end ? code_at(lexer, start, &len) : 0;
+    uint32_t first = start <= lexer->end ? code_point_at(lexer, start, &len) : 0;
     const uint8_t *end = start;
     if (fc_char_is_name_start(first) || fc_ascii_digit(first) || first == '_')
         end = skip_name(lexer, start);

@@ -14,7 +14,9 @@ struct fc_turtle_lexer {
     const uint8_t *token_start;      /* of the last token */
     bool strict;
     struct fc_error *error;
-    const uint8_t *counted; /* the position that `line` refers to */
+    /* The state of fc_turtle_line, which counts line breaks only on demand: the position `counted`
+     * is on line number `line`. */
+    const uint8_t *counted;
     unsigned line;
 };
 

@@ -1,3 +1,5 @@
+/* The fc_rdf_take_* functions (term_builder.h) validate a term, intern it in the graph, and give
+ * its id. fc_rdf_diagnostic warns and returns FC_OK in lenient mode, and fails in strict mode. */
 #include "store/rdf/parse/turtle_term.h"
 
 #include <stdlib.h>
@@ -17,6 +19,7 @@ struct fc_turtle_prefix {
     struct fc_buf ns;
 };
 
+/* The reader's callback for the line of a warning or a statement: that of the last token. */
 static unsigned line_of(void *ctx, struct fc_span text)
 {
     struct fc_turtle *parser = ctx;
@@ -75,7 +78,8 @@ static enum fc_err declare_prefix(struct fc_turtle *parser, struct fc_span name,
         if (err != FC_OK)
             return err;
     } else if (parser->seen_statement && !parser->lexer.strict) {
-        /* A repeated prefix is taken to start a concatenated file, with its own blank nodes. */
+        /* A prefix that is declared again after statements is taken to start another file, which
+         * was concatenated to the first. A new document number keeps its blank nodes apart. */
         parser->reader->document = fc_rdf_next_document(parser->reader->rdf);
     }
     parser->seen_statement = false;
@@ -183,8 +187,10 @@ static struct fc_turtle_cached_name *cache_slot(struct fc_turtle *parser, struct
     return &parser->name_cache[(5 * name.len + 3 * middle + last) % FC_TURTLE_CACHE_SLOTS];
 }
 
-/* Caches a name, unless it caused a warning, which must be reported each time. If its expansion is
- * among the recently interned IRIs (fc_rdf_recall), it needed no repair. */
+/* Caches the id of the name that was just expanded. A name that caused a warning is not cached,
+ * since the warning must be reported each time. So the prefix must be declared, and the IRI must
+ * have been interned without repair. fc_rdf_recall tests the latter: it finds the exact text among
+ * the recently interned IRIs. */
 static void cache_name(struct fc_turtle *parser, struct fc_span name, struct fc_span prefix,
                        fc_rdf_id id)
 {
@@ -197,7 +203,8 @@ static void cache_name(struct fc_turtle *parser, struct fc_span name, struct fc_
         *cache_slot(parser, name) = (struct fc_turtle_cached_name){name, id};
 }
 
-/* A few names make up most of a text, so recent ones are cached by their spelling. */
+/* Reads and interns a prefixed name. A few names make up most of a text, so recent ones are cached
+ * by their spelling. */
 static enum fc_err read_prefixed_name(struct fc_turtle *parser, bool is_property, fc_rdf_id *id)
 {
     struct fc_span prefix, local;
@@ -211,7 +218,8 @@ static enum fc_err read_prefixed_name(struct fc_turtle *parser, bool is_property
     struct fc_span name =
         fc_span(parser->lexer.token_start, (size_t)(parser->lexer.at - parser->lexer.token_start));
     const struct fc_turtle_cached_name *cached = cache_slot(parser, name);
-    /* fc_rdf_again charges the hit to the limit on expanded text. */
+    /* The graph limits the total length of all expanded names. fc_rdf_again counts this use, and
+     * returns false at the limit, which the slow path then reports. */
     if (fc_span_eq(cached->name, name) && fc_rdf_again(parser->reader->rdf, cached->id)) {
         *id = cached->id;
         return FC_OK;
@@ -257,6 +265,7 @@ enum fc_err fc_turtle_read_blank(struct fc_turtle *parser, fc_rdf_id *id)
     return fc_rdf_take_blank(parser->reader, label, id);
 }
 
+/* Reads the IRI after "^^". An unknown prefix gives an empty `*iri`, and so a plain literal. */
 static enum fc_err read_datatype(struct fc_turtle *parser, struct fc_span *iri)
 {
     bool known;
@@ -274,6 +283,7 @@ enum fc_err fc_turtle_read_literal(struct fc_turtle *parser, fc_rdf_id *id)
     enum fc_err err = FC_OK;
     const uint8_t *at = parser->lexer.at;
     const bool is_triple_quoted = parser->lexer.end - at > 2 && at[1] == '"' && at[2] == '"';
+    /* N-Triples and N-Quads have only strings of the form "text". */
     if (*at == '\'' || is_triple_quoted)
         err = fc_turtle_check_abbreviation(parser);
     if (err == FC_OK)
@@ -282,8 +292,8 @@ enum fc_err fc_turtle_read_literal(struct fc_turtle *parser, fc_rdf_id *id)
         err =
             fc_rdf_diagnostic(parser->reader, FC_RDF_DIAGNOSTIC_TEXT, string, fc_span_str(warning));
 
-    /* A literal's line is that of its string, so this is restored after the language or
-     * datatype. */
+    /* line_of goes by `token_start`. A literal's line is that of its string, so `token_start` is
+     * restored after the language or datatype. */
     const uint8_t *string_start = parser->lexer.token_start;
     if (err == FC_OK && fc_turtle_accept(&parser->lexer, '@')) {
         err = fc_turtle_lex_language(&parser->lexer, &language);
@@ -324,11 +334,12 @@ static enum fc_err read_number(struct fc_turtle *parser, fc_rdf_id *id)
 
 /* Consumes `word`, which is "true" or "false", if it comes next. "true.ex:s" is ambiguous: it is
  * one name if the prefix "true.ex" is declared, and otherwise a boolean and a full stop. */
-static bool take_boolean(struct fc_turtle *parser, const char *word)
+static bool accept_boolean(struct fc_turtle *parser, const char *word)
 {
     struct fc_turtle_lexer *lexer = &parser->lexer;
     if (fc_turtle_accept_keyword(lexer, word, false))
         return true;
+    /* The lexer also refuses the word if it could begin a prefix with a dot in it. */
     struct fc_span rest = fc_span(lexer->at, (size_t)(lexer->end - lexer->at));
     const size_t len = strlen(word);
     if (rest.len <= len || rest.data[len] != '.' || memcmp(rest.data, word, len) != 0)
@@ -348,9 +359,9 @@ enum fc_err fc_turtle_read_bare_term(struct fc_turtle *parser, fc_rdf_id *id)
     uint8_t next = fc_turtle_peek(&parser->lexer);
     if (next && strchr("0123456789+-.", next))
         return read_number(parser, id);
-    if (take_boolean(parser, "true"))
+    if (accept_boolean(parser, "true"))
         return intern_bare_literal(parser, fc_span_str("true"), FC_XSD "boolean", id);
-    if (take_boolean(parser, "false"))
+    if (accept_boolean(parser, "false"))
         return intern_bare_literal(parser, fc_span_str("false"), FC_XSD "boolean", id);
     return fc_turtle_read_iri(parser, false, id);
 }

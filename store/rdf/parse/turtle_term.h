@@ -12,7 +12,8 @@
 struct fc_turtle_prefix;
 enum { FC_TURTLE_CACHE_SLOTS = 64 };
 
-/* A cached prefixed name. Every prefix declaration clears the cache. */
+/* Maps a prefixed name such as "dct:title" to the id of its IRI in the graph. Every prefix
+ * declaration clears the cache. */
 struct fc_turtle_cached_name {
     struct fc_span name; /* as it is written; empty in an unused slot */
     fc_rdf_id id;
@@ -25,13 +26,17 @@ struct fc_turtle {
     struct fc_turtle_prefix *prefixes; /* in order of name */
     size_t prefix_count;
     struct fc_turtle_cached_name name_cache[FC_TURTLE_CACHE_SLOTS]; /* a direct-mapped cache */
-    struct fc_buf base;                    /* holds the IRI of the last base directive */
-    struct fc_buf token, string, expanded; /* scratch buffers */
-    fc_rdf_id property;                    /* whose value is being read */
-    fc_rdf_id type, first, rest, nil;      /* RDF terms that have abbreviations */
-    unsigned depth;                        /* the nesting of [ ] and ( ) */
-    bool seen_statement; /* a statement was read since the last prefix declaration */
-    bool in_graph;       /* inside the { } of a graph */
+    struct fc_buf base; /* holds the IRI of the last base directive */
+    /* Scratch buffers: for an unescaped IRI or local name, for an unescaped string, and for the
+     * full IRI of a prefixed name. */
+    struct fc_buf token, string, expanded;
+    fc_rdf_id property;               /* whose value is being read */
+    fc_rdf_id type, first, rest, nil; /* the ids of rdf:type, rdf:first, rdf:rest and rdf:nil */
+    unsigned depth;                   /* the nesting of [ ] and ( ) */
+    /* A statement was read since the last prefix declaration. Lenient mode uses this to notice
+     * concatenated files. */
+    bool seen_statement;
+    bool in_graph; /* inside the { } of a graph */
 };
 
 /* Starts parsing `bytes`, which it borrows. `reader` determines how strict parsing is. Returns
@@ -49,7 +54,8 @@ FC_MUST_USE enum fc_err fc_turtle_check_abbreviation(struct fc_turtle *parser);
 FC_MUST_USE enum fc_err fc_turtle_read_directive(struct fc_turtle *parser, bool is_prefix,
                                                  bool has_at_sign);
 
-/* Reads an IRI in angle brackets, or a prefixed name. */
+/* Reads an IRI in angle brackets, or a prefixed name. If it cannot be resolved, lenient mode skips
+ * a property (`is_property`), and turns any other into a blank node. */
 FC_MUST_USE enum fc_err fc_turtle_read_iri(struct fc_turtle *parser, bool is_property,
                                            fc_rdf_id *id);
 FC_MUST_USE enum fc_err fc_turtle_read_blank(struct fc_turtle *parser, fc_rdf_id *id);

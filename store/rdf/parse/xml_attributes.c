@@ -19,6 +19,8 @@ enum fc_err fc_xml_resolve_name(struct fc_rdf_reader *reader, const struct fc_xm
 {
     struct fc_span prefix;
     *local = fc_xml_split_name(name, &prefix);
+    /* The default namespace applies only to elements. An empty one, from xmlns="", counts as
+     * none. */
     *ns = prefix.len > 0 || is_element ? fc_xml_names_find(names, prefix) : NULL;
     if (*ns && **ns)
         return FC_OK;
@@ -57,8 +59,8 @@ static enum fc_err add_property(struct fc_xml_attributes *attributes, const char
     return FC_OK;
 }
 
-/* Stores a syntax attribute in its member of `attributes`, and appends any other to the
- * properties. */
+/* Stores one of RDF/XML's own attributes, such as rdf:about, in its member of `attributes`. Any
+ * other attribute states a property of the node, and is appended to the properties. */
 static enum fc_err classify_attribute(struct fc_rdf_reader *reader,
                                       const struct fc_xml_names *names, const char *name,
                                       const char *value, struct fc_xml_attributes *attributes)

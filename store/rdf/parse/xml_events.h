@@ -8,8 +8,9 @@
 /* The handlers. If one returns an error, parsing stops with that error. */
 struct fc_xml_events {
     void *ctx;
-    /* Names keep their prefixes; attributes are alternating names and values, ending with NULL.
-     * `tag` is the source text: all tags and the text between them point into one buffer. */
+    /* Called for a start tag. Names keep their prefixes. `attributes` has alternating names and
+     * values, and ends with NULL. `tag` is the tag's source text. All tags point into one buffer,
+     * so an element's source is the range from its start tag to its end tag. */
     enum fc_err (*start)(void *ctx, const char *name, const char **attributes, struct fc_span tag);
     /* `tag` is empty for a self-closing element such as <a/>. */
     enum fc_err (*end)(void *ctx, const char *name, struct fc_span tag);
@@ -18,8 +19,9 @@ struct fc_xml_events {
 };
 
 /* Parses a document. Recoverable problems are repaired and reported in `diagnostics`. `events` may
- * be NULL. Returns FC_E_FORMAT with `error` if the XML is malformed or truncated, or if
- * fc_rdf_xml_prolog refuses it; or FC_E_NOMEM. */
+ * be NULL. Returns FC_E_FORMAT with `error` if the XML is malformed or truncated, or if it declares
+ * external entities, parameter entities or an unsupported encoding (fc_rdf_xml_prolog). May also
+ * return FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
                                            struct fc_rdf_diagnostics *diagnostics,
                                            struct fc_error *error);
