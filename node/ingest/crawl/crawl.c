@@ -4,7 +4,12 @@
  * Two lists from earlier runs save requests. The "previous" list (seen.ndjson) is that of the last
  * finished harvest, and supplies the ETag and date for a conditional request. The "resumed" list
  * (pages/got.ndjson) grows with every download, so that the run after an interruption can reuse
- * those bodies without asking the server. */
+ * those bodies without asking the server.
+ *
+ * Some catalogues only list the URLs of their documents. These "listed documents" are queued like
+ * pages. If one of them fails, its stored copy from an earlier harvest is used, so such a source
+ * keeps its bodies on disk. A stored copy may have been erased since, which report_erased
+ * handles. */
 #include "node/ingest/crawl/crawl.h"
 
 #include <errno.h>
@@ -23,7 +28,7 @@
 enum {
     TIMEOUT_MS = 6 * 60 * 60 * 1000, /* a national catalogue over a slow link */
     STALL_MS = 2 * 60 * 1000,
-    LONGEST_PAUSE_MS = 1000,    /* maximum pause between pages; else the last page's duration */
+    LONGEST_PAUSE_MS = 1000,    /* limit for the pause between two requests */
     RESUMABLE_S = 12 * 60 * 60, /* how long an interrupted harvest's pages can be reused */
 };
 
@@ -47,6 +52,7 @@ struct crawler {
 
 /* -- one page ---------------------------------------------------------------------------------- */
 
+/* Copies what was learnt from an earlier response: its links, redirect and penalty (`waste`). */
 static enum fc_err copy_links(struct fc_crawl_page *page, const struct fc_crawl_page *from)
 {
     enum fc_err err = fc_page_set_redirect(page, from->redirected_url);
@@ -93,12 +99,12 @@ static enum fc_err accept_body(struct crawler *crawler, struct fc_crawl_page *pa
         err = fc_page_file_read(setup->folder, download->file, &body);
     crawler->crawl->bytes += body.len;
 
-    const struct fc_source_page seen = {page->url, fc_crawl_page_base(page), head->type, head->next,
-                                        fc_spill_text_span(&body)};
+    const struct fc_source_page response = {page->url, fc_crawl_page_base(page), head->type,
+                                            head->next, fc_spill_text_span(&body)};
     if (err == FC_OK)
-        err = setup->examine_page(setup->ctx, head, seen.body, page, crawler->error);
+        err = setup->examine_page(setup->ctx, head, response.body, page, crawler->error);
     page->final = head->final || (err == FC_OK && setup->harvester->is_immutable &&
-                                  setup->harvester->is_immutable(&seen));
+                                  setup->harvester->is_immutable(&response));
     fc_spill_text_finish(&body);
 
     if (err != FC_OK) {
@@ -149,7 +155,7 @@ static enum fc_err download_page(struct crawler *crawler, struct fc_crawl_page *
 }
 
 /* Whether the URL is that of a document that a page lists, as opposed to a page. */
-static bool is_listed(const struct fc_harvester *harvester, const char *url)
+static bool is_listed_document(const struct fc_harvester *harvester, const char *url)
 {
     return harvester->missing_page_impact &&
            harvester->missing_page_impact(url) == FC_SOURCE_PAGE_LISTED;
@@ -159,7 +165,7 @@ static enum fc_err queue_page(struct crawler *crawler, const char *url)
 {
     struct fc_crawl *crawl = crawler->crawl;
     const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span_str(url));
-    bool listed = is_listed(crawler->setup->harvester, url);
+    bool listed = is_listed_document(crawler->setup->harvester, url);
     /* Listed documents and ordinary pages count towards separate limits. */
     if ((listed ? crawler->documents : crawl->count - crawler->documents) >= FC_CRAWL_PAGES_MAX) {
         return fc_error_set(crawler->error, FC_E_BOUND, "it has more than %d %s",
@@ -179,23 +185,25 @@ static enum fc_err queue_page(struct crawler *crawler, const char *url)
 static enum fc_err queue_links(struct crawler *crawler, const struct fc_crawl_page *page)
 {
     struct fc_crawl *crawl = crawler->crawl;
-    unsigned wasted = page->waste > 0 ? page->chain_waste + page->waste : 0;
+    /* A page without new entries adds its penalty to that of the chain that led to it. A page with
+     * new entries resets the sum. */
+    unsigned chain_penalty = page->waste > 0 ? page->chain_waste + page->waste : 0;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < page->link_count && err == FC_OK; i++) {
         const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span_str(page->links[i]));
         /* Pages also link back. */
         if (fc_hash_map_get(&crawler->queued_urls, fc_span(&digest, sizeof digest)))
             continue;
-        if (wasted < FC_CRAWL_EMPTY_PAGES_MAX) {
+        if (chain_penalty < FC_CRAWL_EMPTY_PAGES_MAX) {
             err = queue_page(crawler, page->links[i]);
             if (err == FC_OK)
-                crawl->pages[crawl->count - 1].chain_waste = wasted;
+                crawl->pages[crawl->count - 1].chain_waste = chain_penalty;
         } else if (!crawl->missing[0]) {
             (void)snprintf(
                 crawl->missing, sizeof crawl->missing,
                 "%.160s was not read: the source keeps naming a next page, but its last %u "
                 "pages brought no new entries",
-                page->links[i], wasted / page->waste);
+                page->links[i], chain_penalty / page->waste);
         }
     }
     return err;
@@ -221,6 +229,7 @@ static enum fc_err crawl_page(struct crawler *crawler, size_t index, bool ignore
     } else if (previous && previous->final && crawler->setup->harvester->keeps_pages) {
         err = reuse_previous(crawler, &page, previous);
     } else {
+        /* To spare the server, sleep for as long as its last response took. */
         if (index > 0)
             fc_answer_rest(crawler->took_ms < LONGEST_PAUSE_MS ? crawler->took_ms
                                                                : LONGEST_PAUSE_MS);
@@ -236,7 +245,8 @@ static enum fc_err crawl_page(struct crawler *crawler, size_t index, bool ignore
 
 /* -- the whole crawl --------------------------------------------------------------------------- */
 
-/* Keeps the previous state of a document that is currently unavailable, unless it was erased. */
+/* Uses the last harvest's copy of a page that cannot be fetched now. If there is no copy, the page
+ * is marked `lost`. It is also marked `erased` if there once was a copy. */
 static enum fc_err fall_back_to_stored(struct crawler *crawler, struct fc_crawl_page *page)
 {
     const struct fc_crawl_page *previous = fc_page_list_find(&crawler->previous, page->url);
@@ -247,8 +257,9 @@ static enum fc_err fall_back_to_stored(struct crawler *crawler, struct fc_crawl_
     return reuse_previous(crawler, page, previous);
 }
 
-/* A page that a retention policy removed counts as empty (LDES, "410 Gone"). That deletes none of
- * its entries, so a stored copy still counts. */
+/* Handles "410 Gone" from a source that removes old pages, such as a Linked Data Event Stream. The
+ * removal deletes none of the page's entries, so a stored copy is still used. Without a copy, the
+ * page counts as empty and does not make the catalogue incomplete. */
 static enum fc_err handle_expired(struct crawler *crawler, size_t index)
 {
     enum fc_err err = fall_back_to_stored(crawler, &crawler->crawl->pages[index]);
@@ -259,8 +270,9 @@ static enum fc_err handle_expired(struct crawler *crawler, size_t index)
     return queue_links(crawler, &page);
 }
 
-/* Uses the last copy of a listed document. Its validators are dropped, so that its return counts as
- * a change and ends the report of the failure. */
+/* Uses the last copy of a listed document that failed, and records the error in `problem`. The ETag
+ * and date are dropped, so that the next successful request downloads the document again. That
+ * counts as a change, which clears the reported failure. */
 static enum fc_err handle_failed_document(struct crawler *crawler, size_t index)
 {
     struct fc_crawl_page *failed = &crawler->crawl->pages[index];
@@ -279,14 +291,16 @@ static enum fc_err handle_failed_document(struct crawler *crawler, size_t index)
     return queue_links(crawler, &page);
 }
 
-/* Takes the result `err` of fetching a page, and returns FC_OK if the crawl can continue. What a
- * failure means depends on the page's impact, which the harvester gives:
+/* Takes the result `err` of fetching a page, and returns FC_OK if the crawl can continue. A failure
+ * is permanent if the page is missing, refused or malformed, and temporary if it is FC_E_AGAIN.
+ * What follows depends on the page's impact, which the harvester gives:
  *
  * - REQUIRED, such as the first page: the crawl fails.
- * - PARTIAL: a permanent failure leaves a partial catalogue. A temporary one ends the crawl.
- * - OPTIONAL, a guessed URL: a permanent failure only means that the guess was wrong.
- * - DOCUMENT: the stored copy stands in, unless the document is gone or refused.
- * - LISTED: the stored copy stands in, and the failure is reported. */
+ * - PARTIAL: a permanent failure leaves the catalogue incomplete. A temporary one ends the crawl.
+ * - OPTIONAL, a guessed URL: a permanent failure only means that the guess was wrong. A temporary
+ *   one leaves the catalogue incomplete.
+ * - DOCUMENT: if it is missing or refused, it counts as deleted. Otherwise its stored copy is used.
+ * - LISTED: its stored copy is used, and the failure is reported. */
 static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enum fc_err err)
 {
     struct fc_crawl *crawl = crawler->crawl;
@@ -301,7 +315,7 @@ static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enu
     if (index > 0 && harvester->pages_expire && err == FC_E_MISSING && crawler->status == 410)
         return handle_expired(crawler, index);
 
-    /* A server that asks for a pause gets it: the harvest resumes later. */
+    /* If the server sent Retry-After, the crawl ends here instead, and resumes later. */
     if (impact == FC_SOURCE_PAGE_LISTED &&
         (is_permanent || err == FC_E_ARG || (err == FC_E_AGAIN && crawl->retry_ms == 0)))
         return handle_failed_document(crawler, index);
@@ -312,7 +326,7 @@ static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enu
     if (impact == FC_SOURCE_PAGE_OPTIONAL && err == FC_E_AGAIN)
         impact = FC_SOURCE_PAGE_PARTIAL;
     else if (impact == FC_SOURCE_PAGE_REQUIRED || !is_permanent)
-        return err;
+        return err; /* includes FC_OK */
 
     crawl->pages[index].lost = true;
     if (!crawl->missing[0] && impact == FC_SOURCE_PAGE_PARTIAL)
@@ -333,8 +347,8 @@ static bool is_superseded(const struct fc_crawl *crawl, const char *url)
     return false;
 }
 
-/* An unavailable document whose stored copy was erased makes the catalogue partial: otherwise it
- * would be taken for deleted. */
+/* Marks the catalogue as incomplete if a document is unavailable and its stored copy was erased.
+ * Otherwise the harvest would take the document for deleted. */
 static void report_erased(struct fc_crawl *crawl)
 {
     for (size_t i = 0; i < crawl->count; i++) {
@@ -357,7 +371,8 @@ static enum fc_err crawl_all_pages(struct crawler *crawler)
         changed = changed || crawl->pages[i].fresh || crawl->pages[i].problem;
     }
 
-    /* If any page changed, the bodies of the unchanged ones are needed too. */
+    /* If any page changed, the catalogue is assembled again from all pages. So download,
+     * unconditionally, the unchanged pages whose bodies are not stored. */
     for (size_t i = 0; i < crawl->count && err == FC_OK && changed; i++)
         if (crawl->pages[i].file == 0 && !crawl->pages[i].lost)
             err = handle_page_result(crawler, i, crawl_page(crawler, i, true));
@@ -380,6 +395,8 @@ static enum fc_err load_resumable(struct crawler *crawler)
         return FC_E_NOMEM;
     bool old = stat(path, &status) == 0 && time(NULL) - status.st_mtime > RESUMABLE_S;
     free(path);
+    /* If there is nothing to resume, delete the bodies that the last finished harvest does not
+     * use. */
     if (old || crawler->resumed.count == 0 || crawler->setup->ignore_cache) {
         err = fc_page_files_keep_only(crawler->setup->folder, crawler->previous.pages,
                                       crawler->previous.count);
@@ -423,8 +440,9 @@ enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *cr
     enum fc_err err = fc_page_files_create(setup->folder);
     if (err == FC_OK)
         err = fc_page_list_read(setup->folder, "seen.ndjson", &crawler.previous);
+    /* A source that had listed documents last time has kept its bodies. */
     for (size_t i = 0; i < crawler.previous.count && !crawl->keeps_bodies; i++)
-        crawl->keeps_bodies = is_listed(setup->harvester, crawler.previous.pages[i].url);
+        crawl->keeps_bodies = is_listed_document(setup->harvester, crawler.previous.pages[i].url);
     if (err == FC_OK)
         err = load_resumable(&crawler);
     if (err == FC_OK)

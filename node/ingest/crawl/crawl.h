@@ -1,10 +1,14 @@
-/* Polite HTTP crawler for a catalogue's pages. It sends one request at a time with a pause in
- * between, uses conditional requests, honours Retry-After, and resumes after an interruption
- * without fetching a page twice.
+/* HTTP crawler that downloads the pages of a source's catalogue, as the first step of a harvest. It
+ * sends one request at a time with a pause in between, uses conditional requests, honours
+ * Retry-After, and resumes after an interruption without fetching a page twice. What depends on the
+ * source's protocol is left to its "harvester" (harvester.h).
  *
- * In a source's folder, seen.ndjson lists the pages of the last harvest with their cache
- * validators, and pages/ holds the bodies of an unfinished harvest (for some harvesters, all
- * bodies). */
+ * Call fc_crawl_run, read the pages with fc_crawl_read_body, and then call fc_crawl_commit or
+ * fc_crawl_discard.
+ *
+ * In the source's folder, seen.ndjson lists the pages of the last harvest with their ETags and
+ * dates. The folder pages/ holds the downloaded bodies. They are deleted after the harvest, unless
+ * `keeps_bodies` is set. */
 #ifndef FC_NODE_INGEST_CRAWL_CRAWL_H
 #define FC_NODE_INGEST_CRAWL_CRAWL_H
 
@@ -14,10 +18,11 @@
 
 enum {
     FC_CRAWL_PAGES_MAX = 100000,
-    /* A chain of this many pages without new entries is cut, and the catalogue is then
-     * incomplete. */
+    /* Some portals name a next page for ever. The crawl stops following their links after this many
+     * consecutive pages without new entries, and reports the catalogue as incomplete. */
     FC_CRAWL_IDLE_PAGES_MAX = 20,
-    FC_CRAWL_EMPTY_PAGES_MAX = 1000, /* the same limit, where empty pages are usual */
+    /* replaces that limit for empty pages, where those are usual */
+    FC_CRAWL_EMPTY_PAGES_MAX = 1000,
 };
 
 #define FC_CRAWL_PAGE_BYTES_MAX ((uint64_t)64 << 30) /* decompressed; stops endless responses */
@@ -34,18 +39,20 @@ struct fc_crawl_page {
     char **links;                 /* to the following pages */
     size_t link_count;
     char *problem; /* why a listed document failed, or NULL */
-    /* A score that ends chains of pages without new entries, as some portals name a next page for
-     * ever. The `examine_page` callback sets `waste` to 0 if the page has new entries, to 1 for an
-     * empty page where those are usual, and otherwise to FC_CRAWL_EMPTY_PAGES_MAX /
-     * FC_CRAWL_IDLE_PAGES_MAX. `chain_waste` is the sum over the pages that led here since the last
-     * new entry. Links are not followed once the sum reaches FC_CRAWL_EMPTY_PAGES_MAX. */
+    /* A penalty that enforces the two limits on pages without new entries. The `examine_page`
+     * callback sets it to:
+     * - 0 if the page has new entries;
+     * - 1 for an empty page of a source where those are usual;
+     * - 50 otherwise, which is FC_CRAWL_EMPTY_PAGES_MAX / FC_CRAWL_IDLE_PAGES_MAX. */
     unsigned waste;
+    /* The sum of the penalties of the pages that led here, since the last page with new entries.
+     * Links are not followed once the sum reaches FC_CRAWL_EMPTY_PAGES_MAX. */
     unsigned chain_waste;
-    unsigned file; /* its body is pages/<file>; 0: unchanged or lost */
+    unsigned file; /* its body is in pages/<file>; 0 if no body is stored */
     bool fresh;    /* downloaded in this crawl */
-    bool final;    /* it will never change */
-    bool lost;     /* it is unavailable */
-    bool erased;   /* lost for now, and the body of an earlier crawl is no longer stored */
+    bool final;    /* the server or the harvester says that it will never change */
+    bool lost;     /* it could not be fetched, and no stored copy stands in */
+    bool erased;   /* it is lost because the copy from an earlier crawl was deleted */
 };
 
 /* The base URL for the page's relative references. */
@@ -61,21 +68,22 @@ enum fc_crawl_refusal {
     FC_REFUSAL_INCONCLUSIVE, /* a rate limiter, a bot protection or a later page refused */
 };
 
-struct fc_crawl { /* all zero is empty */
+/* The result of a crawl. It may be zero-initialised. */
+struct fc_crawl {
     struct fc_crawl_page *pages;
     size_t count, cap;
-    bool keeps_bodies; /* keep bodies for the next crawl (node/state/sources/harvester.h) */
+    bool keeps_bodies; /* the bodies stay on disk for the next crawl */
     bool unchanged;    /* no page changed: there are no bodies to read */
     enum fc_crawl_refusal refusal;
-    uint64_t bytes;
-    uint64_t retry_ms;  /* the server's Retry-After; 0: none */
-    char missing[300];  /* an unavailable later page and the reason, or "" */
+    uint64_t bytes;    /* the total size of the bodies downloaded */
+    uint64_t retry_ms; /* the server's Retry-After; 0: none */
+    char missing[300]; /* if the catalogue is incomplete, the first missing page and why; else "" */
     const char *folder; /* the source's folder; borrowed from the setup */
 };
 
 struct fc_crawl_setup {
-    const struct fc_harvester *harvester; /* the source's harvester */
-    const char *url, *folder;
+    const struct fc_harvester *harvester;   /* the source's harvester */
+    const char *url, *folder;               /* the first page, and the source's folder */
     struct fc_crawl_credential *credential; /* sent only to the host of `url`; NULL: none */
     bool any_address;                       /* allow this machine and private networks */
     bool ignore_cache;                      /* ignore cached pages */
@@ -89,9 +97,12 @@ struct fc_crawl_setup {
 
 /* Downloads the source's pages. The caller finishes `crawl`, also after a failure. Returns file
  * errors, or one of these with a message in `error`:
- * - FC_E_AGAIN if the source is temporarily unavailable; the next run resumes here.
- * - FC_E_DENIED or FC_E_MISSING if it is unavailable.
- * - FC_E_STALE (see node/state/sources/harvester.h), FC_E_BOUND, FC_E_FORMAT or FC_E_FULL. */
+ * - FC_E_AGAIN: the source is temporarily unavailable, and the next run resumes here.
+ * - FC_E_DENIED, FC_E_MISSING: the server refused a required page, or does not have it.
+ * - FC_E_STALE: the harvester cannot use its saved state, and must fetch everything again.
+ * - FC_E_BOUND: a page is too large, or there are too many.
+ * - FC_E_FORMAT: a required page is not a catalogue page.
+ * - FC_E_FULL: there is too little disk space. */
 FC_MUST_USE enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *crawl,
                                      struct fc_error *error);
 
@@ -100,8 +111,8 @@ FC_MUST_USE enum fc_err fc_crawl_read_body(const struct fc_crawl *crawl,
                                            const struct fc_crawl_page *page,
                                            struct fc_spill_text *body);
 
-/* Call after processing all pages: saves the cache validators for the next crawl, and deletes the
- * bodies (or only the superseded ones). */
+/* Call after processing all pages. Saves the list of pages for the next crawl, and deletes the
+ * bodies. With `keeps_bodies`, it deletes only those that no page uses any more. */
 FC_MUST_USE enum fc_err fc_crawl_commit(const struct fc_crawl *crawl);
 
 /* Deletes the bodies, as if this crawl had fetched nothing. */

@@ -14,10 +14,10 @@
 enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_MS = 30 * 1000 };
 
 struct fc_crawl_credential {
-    struct fc_token_supply supply;
-    struct fc_buf secret; /* the token, the password's header or the client secret */
-    struct fc_token_service *service;
-    bool is_login; /* `secret` comes from a user name and password in the URL */
+    struct fc_token_supply supply;    /* the settings for a token service or a token command */
+    struct fc_buf secret;             /* the token, the password's header or the client secret */
+    struct fc_token_service *service; /* NULL unless tokens come from a token service */
+    bool is_login;                    /* `secret` comes from a user name and password in the URL */
 };
 
 /* Removes trailing blanks. Returns false if what remains is not one line, and so cannot be a
@@ -70,6 +70,8 @@ enum fc_err fc_credential_create(const struct fc_source *source,
     } else if (source->token_file[0]) {
         err = fc_credential_read_secret("token file", source->token_file, &created->secret, error);
     } else {
+        /* The source has a user name and password, or else a token command, which needs no
+         * secret. */
         created->is_login = source->login[0] != '\0';
         fc_buf_text(&created->secret, source->login);
         err = fc_buf_check(&created->secret);

@@ -1,6 +1,9 @@
-/* Source credentials: the Authorization header of each request. It comes from a token file or a
- * password, or is obtained anew for every request from a command or a token service, because
- * connectors accept each token only once. It is never displayed. */
+/* The credential with which a source is harvested: the Authorization header of each request. It is
+ * never displayed.
+ *
+ * It is either fixed (a token file, or a user name and password), or comes from a command or a
+ * token service. Those two are consulted for every request, because dataspace connectors accept
+ * each token only once. */
 #ifndef FC_NODE_INGEST_CRAWL_CREDENTIAL_H
 #define FC_NODE_INGEST_CRAWL_CREDENTIAL_H
 
@@ -17,10 +20,12 @@ FC_MUST_USE enum fc_err fc_credential_create(const struct fc_source *source,
                                              struct fc_error *error);
 void fc_credential_destroy(struct fc_crawl_credential *credential); /* NULL is fine */
 
-/* Calls fc_fetch_ask, adding the credential (which may be NULL) if the request goes to the host of
- * `source_url`. A bare token is sent as "Bearer TOKEN", anything else unchanged. If no token can be
- * obtained, nothing is sent, and the error is FC_E_IO if an immediate retry may help, else
- * FC_E_AGAIN: never one that would mean that the page is gone. */
+/* Sends an HTTP request with fc_fetch_ask. The credential, which may be NULL, is added only if the
+ * request goes to the host of `source_url`. A bare token is sent as "Bearer TOKEN", anything else
+ * unchanged.
+ *
+ * If no token can be obtained, nothing is sent. The error is then FC_E_IO if an immediate retry may
+ * help, and otherwise FC_E_AGAIN, so that the crawler does not conclude that the page is gone. */
 FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential,
                                             const char *source_url, struct fc_fetch *fetch,
                                             const struct fc_fetch_request *request,
@@ -31,7 +36,8 @@ FC_MUST_USE enum fc_err fc_credential_fetch(struct fc_crawl_credential *credenti
  * credential that was sent, or NULL. */
 const char *fc_credential_explain_refusal(const struct fc_crawl_credential *used, unsigned status);
 
-/* Reads a file of one line into the empty `text`. `error` calls the file `what`. */
+/* Reads a file of one line into the empty `text`. `what` describes the file in error messages, such
+ * as "token file". */
 FC_MUST_USE enum fc_err fc_credential_read_secret(const char *what, const char *path,
                                                   struct fc_buf *text, struct fc_error *error);
 

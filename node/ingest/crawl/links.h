@@ -4,8 +4,9 @@
 
 #include "node/ingest/crawl/crawl.h"
 
-/* Adds a link, resolved against the page's URL. A link to the same path on another host, as portals
- * behind a proxy write it, is rewritten to use this host. */
+/* Resolves `link` against `page_url`, and adds it to the page's links. A portal behind a proxy
+ * often writes its internal host name in links. So a link to the same path on another host is
+ * rewritten to use the host of `page_url`. */
 FC_MUST_USE enum fc_err fc_links_add(struct fc_crawl_page *page, const char *page_url,
                                      const char *link);
 

@@ -1,5 +1,6 @@
-/* Last-write-wins document set, stored in a graph, for sources whose pages are a history of
- * documents. Each statement holds a document's name, arrival order and bytes. */
+/* Keeps the newest version of each document, for sources whose pages are a history of documents.
+ * The version that is added last wins. An RDF graph serves as the container, with one triple for
+ * each version. */
 #ifndef FC_NODE_INGEST_CRAWL_NEWEST_H
 #define FC_NODE_INGEST_CRAWL_NEWEST_H
 
@@ -10,8 +11,8 @@
  * FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes);
 
-/* Calls back with the newest document of each name; the graph is sorted. A result other than FC_OK
- * stops and is returned. */
+/* Calls `each` with the newest version of each document. The graph must have been sorted. A result
+ * other than FC_OK stops the iteration and is returned. */
 FC_MUST_USE enum fc_err fc_newest_each(const struct fc_rdf *rdf, void *ctx,
                                        enum fc_err (*each)(void *ctx, const char *name,
                                                            struct fc_span bytes));

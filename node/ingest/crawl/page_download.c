@@ -12,8 +12,9 @@
 
 enum {
     TRIES = 3,
-    ERROR_TEXT_BYTES = 2048,
-    LONGEST_WAIT_MS = 60 * 1000, /* wait for a busy server before other sources get a turn */
+    ERROR_TEXT_BYTES = 2048, /* how much of an error's body is searched for phrases */
+    /* a longer Retry-After ends the attempts, so other sources get a turn */
+    LONGEST_WAIT_MS = 60 * 1000,
     MESSAGE_BYTES_MAX = 512 * 1024 * 1024, /* for harvesters that read responses in memory */
 };
 
@@ -52,7 +53,8 @@ static enum fc_err status_to_error(const struct fc_page_download *download, stru
     if (refusal)
         why = refusal;
 
-    /* A refused token does not show that a guessed page is absent. */
+    /* An optional page is one whose URL was only guessed, and a refusal normally means that it does
+     * not exist. A rejected token does not show that, so the error is made temporary. */
     const struct fc_harvester *harvester = download->setup->harvester;
     if (status == 401 && credential && harvester->missing_page_impact &&
         harvester->missing_page_impact(download->url) == FC_SOURCE_PAGE_OPTIONAL)
@@ -91,7 +93,9 @@ static bool mentions_rate_limit(struct fc_span body)
     return false;
 }
 
-/* Lets an error in the harvester's own format count as a page, and discards any other. */
+/* Examines the body of an error response for signs of a bot protection or a rate limit. Some
+ * protocols explain an error in their own format. If the harvester recognises such a body, the
+ * status is changed to 200, so that the harvester gets to read it. Any other body is deleted. */
 static void examine_error_body(struct fc_page_download *download)
 {
     const struct fc_fetch_head *head = &download->head;
@@ -124,7 +128,8 @@ static enum fc_err attempt_download(struct fc_page_download *download,
     if (err != FC_OK)
         return fc_error_set(error, err, "%s: %s", folder, fc_err_text(err));
 
-    (void)setvbuf(draft.stream, NULL, _IONBF, 0); /* a buffer would split each piece in two */
+    /* libcurl delivers large chunks, and a stdio buffer would split each into two writes. */
+    (void)setvbuf(draft.stream, NULL, _IONBF, 0);
     request.file = draft.stream;
     request.bytes_max = disk_limit < size_limit ? disk_limit : size_limit;
     err = fc_credential_fetch(download->setup->credential, download->setup->url, download->fetch,
@@ -176,5 +181,6 @@ enum fc_err fc_page_download_run(struct fc_page_download *download, struct fc_er
     bool was_conditional = download->cached.etag[0] || download->cached.modified[0];
     if (err == FC_OK && download->status != 200 && !(download->status == 304 && was_conditional))
         return status_to_error(download, error);
+    /* A network error is temporary, which fc_crawl_run reports as FC_E_AGAIN. */
     return err == FC_E_IO ? FC_E_AGAIN : err;
 }

@@ -5,18 +5,18 @@
 
 #include "node/ingest/crawl/crawl.h"
 
-/* The caller fills in the request; its pointers are borrowed. */
+/* One download. The caller fills in the members before the results; the pointers are borrowed. */
 struct fc_page_download {
     struct fc_fetch *fetch;
     const struct fc_crawl_setup *setup;
     const char *url;
-    struct fc_fetch_head cached; /* cache validators; empty: none */
-    unsigned file;               /* receives the body (node/ingest/crawl/page_files.h) */
+    struct fc_fetch_head cached; /* the ETag and date for a conditional request, or empty */
+    unsigned file;               /* the number of the file that receives the body (page_files.h) */
     /* Results. */
     struct fc_fetch_head head;
     unsigned status;       /* 200, or 304 without a body */
     uint64_t took_ms;      /* duration of the last attempt */
-    const char *bot_check; /* explains an error page, if it is a firewall's */
+    const char *bot_check; /* a message if a bot protection sent the response, or NULL */
 };
 
 /* Downloads the page and fills in the results. Errors and `error` are as for fc_crawl_run,

@@ -8,7 +8,8 @@
 /* Creates pages/ unless it exists. Returns file errors. */
 FC_MUST_USE enum fc_err fc_page_files_create(const char *folder);
 
-/* Opens a draft for an incoming body; the file appears once the draft is closed as complete. */
+/* Opens a temporary file for an incoming body. It becomes pages/<file> when fc_file_draft_close is
+ * told that it is complete. */
 FC_MUST_USE enum fc_err fc_page_file_open(const char *folder, unsigned file,
                                           struct fc_file_draft *draft);
 
@@ -21,8 +22,8 @@ FC_MUST_USE enum fc_err fc_page_file_read(const char *folder, unsigned file,
 void fc_page_file_remove(const char *folder, unsigned file);
 bool fc_page_file_exists(const char *folder, unsigned file);
 
-/* Deletes all bodies except those of `pages`. The list of fetched pages, which refers to them, is
- * deleted first. */
+/* Deletes all bodies except those of `pages`. First deletes pages/got.ndjson, the list with which
+ * an interrupted crawl would reuse them. */
 FC_MUST_USE enum fc_err fc_page_files_keep_only(const char *folder,
                                                 const struct fc_crawl_page *pages, size_t count);
 

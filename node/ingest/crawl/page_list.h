@@ -26,8 +26,8 @@ FC_MUST_USE enum fc_err fc_page_list_append(const char *folder, const char *file
 FC_MUST_USE enum fc_err fc_page_list_write(const char *folder, const char *file,
                                            const struct fc_crawl_page *pages, size_t count);
 
-/* Adds a page that has only its URL. This and the setters below copy their strings, and fail only
- * with FC_E_NOMEM. */
+/* Appends a page that has only its URL to a growing array, which fc_page_list_free frees. This
+ * function and the setters below copy their strings, and fail only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t *cap,
                                          const char *url);
 FC_MUST_USE enum fc_err fc_page_set_headers(struct fc_crawl_page *page, const char *type,
@@ -36,7 +36,8 @@ FC_MUST_USE enum fc_err fc_page_set_headers(struct fc_crawl_page *page, const ch
 /* Records the URL after redirects. `url` may be NULL or "" if there were none. */
 FC_MUST_USE enum fc_err fc_page_set_redirect(struct fc_crawl_page *page, const char *url);
 
-/* Adds a link, unless it repeats one of the page's first links. */
+/* Adds a link to a following page. Duplicates are skipped only among the first few links; the crawl
+ * ignores the rest. */
 FC_MUST_USE enum fc_err fc_page_add_link(struct fc_crawl_page *page, const char *url);
 void fc_page_list_free(struct fc_crawl_page *pages, size_t count);
 
