@@ -34,12 +34,15 @@ enum state {
 
 struct element {
     enum state state;
-    fc_rdf_id subject;   /* a NODE itself, or else the subject of the property */
-    fc_rdf_id property;  /* unused in a NODE */
-    fc_rdf_id statement; /* the statement's rdf:ID, or FC_RDF_NONE */
-    fc_rdf_id cell;      /* the last cell of a COLLECTION, or FC_RDF_NONE */
-    bool has_node;       /* the value of a PROPERTY was a node */
-    uint32_t members;    /* how many rdf:li a NODE has had */
+    /* In a NODE, the node itself. In a property element, the node that has the property. */
+    fc_rdf_id subject;
+    fc_rdf_id property; /* unused in a NODE */
+    /* An rdf:ID on a property element names the statement itself. This is that IRI, or
+     * FC_RDF_NONE. */
+    fc_rdf_id reification;
+    fc_rdf_id cell;    /* the last cell of a COLLECTION, or FC_RDF_NONE */
+    bool has_node;     /* the value of a PROPERTY was a node */
+    uint32_t li_count; /* how many rdf:li a NODE has had */
     unsigned line;
     char *datatype;     /* owned; may be NULL */
     char *language;     /* owned; NULL if inherited */
@@ -50,10 +53,10 @@ struct fc_xml_grammar {
     struct fc_rdf_reader *reader;
     struct element *elements; /* the stack; [0] is OUTSIDE and [depth] is the innermost */
     unsigned depth;
-    struct fc_xml_names names;
-    struct fc_xml_literal literal;
-    struct fc_buf text, name; /* the current literal, and the result of join_name */
-    uint8_t *used_ids;        /* a bit for each term that an rdf:ID made */
+    struct fc_xml_names names;     /* the namespace declarations in scope */
+    struct fc_xml_literal literal; /* collects the content of an XML_LITERAL */
+    struct fc_buf text, name;      /* the current literal, and the result of join_name */
+    uint8_t *used_ids;             /* a bitmap by term id, to find repeated rdf:IDs */
     size_t used_ids_len;
     fc_rdf_id type; /* rdf:type */
     unsigned line;
@@ -71,6 +74,7 @@ static enum fc_err report_problem(struct fc_xml_grammar *grammar, const char *na
     return fc_xml_warn(grammar->reader, name, message);
 }
 
+/* Builds the IRI of an XML name. `*full` is valid until the next call. */
 static enum fc_err join_name(struct fc_xml_grammar *grammar, const char *ns, struct fc_span local,
                              struct fc_span *full)
 {
@@ -172,6 +176,8 @@ static enum fc_err intern_node_id(struct fc_xml_grammar *grammar, const char *na
     return fc_rdf_take_blank(grammar->reader, fc_span_str(name), id);
 }
 
+/* Gives a node element its term, from rdf:about, rdf:ID or rdf:nodeID. Without any of them, it is a
+ * new blank node. */
 static enum fc_err identify_node(struct fc_xml_grammar *grammar,
                                  const struct fc_xml_attributes *attributes, fc_rdf_id *id)
 {
@@ -214,7 +220,7 @@ static enum fc_err start_node(struct fc_xml_grammar *grammar, struct element *el
     if (err == FC_OK)
         err = identify_node(grammar, &attributes, id);
     if (err == FC_OK)
-        fc_rdf_take_start(grammar->reader, *id, grammar->line);
+        fc_rdf_take_start(grammar->reader, *id, grammar->line); /* records its line */
 
     /* Any element name but rdf:Description also gives the node's type. */
     if (err == FC_OK && !fc_xml_is_rdf(ns, local, "Description")) {
@@ -250,19 +256,20 @@ static enum fc_err emit_property(struct fc_xml_grammar *grammar, const struct el
     fc_rdf_id class;
     enum fc_err err =
         fc_rdf_take_triple(grammar->reader, property->subject, property->property, object);
-    if (err != FC_OK || property->statement == FC_RDF_NONE)
+    if (err != FC_OK || property->reification == FC_RDF_NONE)
         return err;
 
     err = fc_rdf_intern_iri(grammar->reader->rdf, FC_RDF_NS "Statement", &class);
     if (err == FC_OK)
-        err = fc_rdf_take_triple(grammar->reader, property->statement, grammar->type, class);
+        err = fc_rdf_take_triple(grammar->reader, property->reification, grammar->type, class);
     if (err == FC_OK)
-        err = emit_triple(grammar, property->statement, FC_RDF_NS "subject", property->subject);
+        err = emit_triple(grammar, property->reification, FC_RDF_NS "subject", property->subject);
     if (err == FC_OK)
-        err = emit_triple(grammar, property->statement, FC_RDF_NS "predicate", property->property);
+        err =
+            emit_triple(grammar, property->reification, FC_RDF_NS "predicate", property->property);
     if (err != FC_OK)
         return err;
-    return emit_triple(grammar, property->statement, FC_RDF_NS "object", object);
+    return emit_triple(grammar, property->reification, FC_RDF_NS "object", object);
 }
 
 /* Interns the name of a property element. Each rdf:li becomes the node's next rdf:_1, rdf:_2 and so
@@ -273,7 +280,7 @@ static enum fc_err intern_property(struct fc_xml_grammar *grammar, struct elemen
     struct fc_span full;
     char member[16];
     if (fc_xml_is_rdf(ns, local, "li")) {
-        fc_rdf_format(member, sizeof member, "_%u", ++node->members);
+        fc_rdf_format(member, sizeof member, "_%u", ++node->li_count);
         local = fc_span_str(member);
     }
     enum fc_err err = join_name(grammar, ns, local, &full);
@@ -306,12 +313,13 @@ static enum fc_err start_parse_type(struct fc_xml_grammar *grammar, struct eleme
         element->state = COLLECTION;
     } else {
         element->state = XML_LITERAL;
-        fc_xml_literal_finish(&grammar->literal);
+        fc_xml_literal_finish(&grammar->literal); /* discards the previous literal */
     }
     return err;
 }
 
-/* An empty property: attributes identify or describe its value. */
+/* Starts a property element whose value is a node that is given by attributes, as in <dct:publisher
+ * rdf:resource="..."/>. Any property attributes describe that node. */
 static enum fc_err start_empty_property(struct fc_xml_grammar *grammar, struct element *element,
                                         const struct fc_xml_attributes *attributes)
 {
@@ -359,7 +367,7 @@ static enum fc_err start_property(struct fc_xml_grammar *grammar, struct element
     if (err == FC_OK && attributes.about)
         err = report_problem(grammar, "rdf:about", "not allowed on a property: ignored");
     if (err == FC_OK && attributes.id)
-        err = intern_rdf_id(grammar, attributes.id, &element->statement);
+        err = intern_rdf_id(grammar, attributes.id, &element->reification);
     if (err == FC_OK && attributes.datatype) {
         element->datatype = strdup(attributes.datatype);
         if (!element->datatype)
@@ -392,6 +400,8 @@ static enum fc_err apply_xml_attributes(struct fc_xml_grammar *grammar, struct e
             element->language = strdup(value);
             err = element->language ? FC_OK : FC_E_NOMEM;
         } else if (strcmp(name, "xml:base") == 0) {
+            /* The fragment is dropped. A base that does not resolve to an absolute IRI is
+             * ignored. */
             const struct fc_span base = fc_span(value, strcspn(value, "#"));
             fc_iri_resolve(grammar->reader->base, base, &element->base);
             err = fc_buf_check(&element->base);
@@ -406,7 +416,8 @@ static enum fc_err apply_xml_attributes(struct fc_xml_grammar *grammar, struct e
     return err;
 }
 
-/* Links a cell or rdf:nil to the end of a collection. The first one is the property's value. */
+/* Appends a cell or rdf:nil to a collection, which is a chain of blank nodes ("cells") linked by
+ * rdf:rest. The first one is the property's value. */
 static enum fc_err link_cell(struct fc_xml_grammar *grammar, const struct element *list,
                              fc_rdf_id cell)
 {
@@ -550,6 +561,8 @@ static enum fc_err start_element(struct fc_xml_grammar *grammar, struct element 
     return err;
 }
 
+/* Handles an end tag. A literal or a collection is complete only now, so its last statement is
+ * added here. */
 static enum fc_err end_element(struct fc_xml_grammar *grammar, const struct element *parent,
                                const struct element *element, const char *name)
 {
@@ -558,6 +571,7 @@ static enum fc_err end_element(struct fc_xml_grammar *grammar, const struct elem
     enum fc_err err;
     switch (element->state) {
     case XML_LITERAL:
+        /* Only the end of the property element itself ends the literal. */
         if (parent->state == XML_LITERAL) {
             fc_xml_literal_end(&grammar->literal, name, grammar->depth);
             return fc_buf_check(&grammar->literal.text);
@@ -654,7 +668,7 @@ enum fc_err fc_xml_grammar_start(struct fc_xml_grammar *grammar, unsigned line, 
 
     struct element *parent = &grammar->elements[grammar->depth++], *element = parent + 1;
     *element = (struct element){
-        .line = line, .property = FC_RDF_NONE, .statement = FC_RDF_NONE, .cell = FC_RDF_NONE};
+        .line = line, .property = FC_RDF_NONE, .reification = FC_RDF_NONE, .cell = FC_RDF_NONE};
     enum fc_err err = apply_xml_attributes(grammar, element, attributes);
     if (err != FC_OK)
         return err;

@@ -25,6 +25,7 @@ static struct fc_span find_latin_declaration(struct fc_span text)
         quote++;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         size_t name_len = strlen(names[i]);
+        /* The name must stand between two matching quotes, which are the "+ 2". */
         if ((size_t)(end - quote) >= name_len + 2 && quote[name_len + 1] == *quote &&
             strncasecmp((const char *)quote + 1, names[i], name_len) == 0)
             return fc_span(at, (size_t)(quote - at) + name_len + 2);
@@ -34,7 +35,8 @@ static struct fc_span find_latin_declaration(struct fc_span text)
 
 enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *out)
 {
-    /* Use Windows-1252 letters for the C1 controls, which are never intended. */
+    /* The characters that Windows-1252 has at 0x80 to 0x9f. They are used for ISO-8859-1 too, since
+     * its control characters in that range are never what the author meant. */
     static const uint16_t windows[32] = {
         0x20ac, 0xfffd, 0x201a, 0x192,  0x201e, 0x2026, 0x2020, 0x2021, 0x2c6,  0x2030, 0x160,
         0x2039, 0x152,  0xfffd, 0x17d,  0xfffd, 0xfffd, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022,

@@ -14,8 +14,8 @@ void fc_xml_literal_finish(struct fc_xml_literal *literal)
     fc_xml_names_finish(&literal->declared);
 }
 
-/* Appends text, but stops one byte past the limit for a term, which is enough to get it
- * rejected. */
+/* Appends text, but stops one byte past the limit for an RDF term. That bounds the memory, and the
+ * literal is still rejected later as too long. */
 static void put_span(struct fc_xml_literal *literal, struct fc_span text)
 {
     size_t space_left = FC_RDF_TERM_BYTES_MAX + 1 - literal->text.len;
@@ -72,7 +72,8 @@ static bool is_namespace_declaration(const char *name)
     return strncmp(name, "xmlns", 5) == 0 && (name[5] == '\0' || name[5] == ':');
 }
 
-/* Declares the namespace of a name unless an enclosing element in the output already does. */
+/* Writes the declaration of a prefix, unless the output already has it in scope. `names` has the
+ * declarations of the input document, and `literal->declared` those written so far. */
 static enum fc_err declare_namespace(struct fc_xml_literal *literal,
                                      const struct fc_xml_names *names, struct fc_span prefix,
                                      unsigned depth)
@@ -95,6 +96,7 @@ enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc
                                  const char *name, const char **attributes, unsigned depth)
 {
     size_t count = 0, attribute_count = 0, prefix_count = 1;
+    /* `attributes` has alternating names and values, so there are count / 2 attributes. */
     while (attributes[count])
         count += 2;
     struct attribute *list = calloc(count / 2 + 1, sizeof *list);

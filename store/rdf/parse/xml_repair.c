@@ -41,7 +41,8 @@ static bool skip_section(struct repair *repair, const char *start, const char *e
     return true;
 }
 
-/* Skips the DOCTYPE; entity declarations in [ ] are checked elsewhere. */
+/* Skips the DOCTYPE, if one starts here. If it has an internal subset in [ ], the document is
+ * assumed to declare entities. xml_prolog.c checks those declarations. */
 static bool skip_doctype(struct repair *repair)
 {
     struct fc_span rest = rest_of(repair);
@@ -77,6 +78,7 @@ static unsigned html_entity_code(struct fc_span name)
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
         if (fc_span_eq(name, fc_span_str(others[i].name)))
             return others[i].code;
+    /* The name is searched for between two spaces, and needs a NUL. */
     if (name.len + 3 > sizeof wanted)
         return 0;
     fc_rdf_format(wanted, sizeof wanted, " %.*s ", (int)name.len, (const char *)name.data);
@@ -145,6 +147,8 @@ static enum fc_err repair_ampersand(struct repair *repair)
     bool is_numeric = rest.len > 1 && rest.data[1] == '#';
     while (len < rest.len && len < REFERENCE_BYTES_MAX && is_reference_character(rest.data[len]))
         len++;
+    /* In "&auml;", `name` is "auml" and `written` is all of it. `written` is valid only with a
+     * semicolon. */
     struct fc_span name = fc_span(rest.data + 1, len - 1), written = fc_span(rest.data, len + 1);
     bool has_semicolon = name.len > 0 && len < rest.len && rest.data[len] == ';';
     unsigned code = has_semicolon ? html_entity_code(name) : 0;
@@ -167,7 +171,9 @@ static enum fc_err repair_ampersand(struct repair *repair)
 }
 
 /* Skips text that needs no repair, sixteen bytes at a time. It stops at "&", "<!", "<?", a control
- * character, or the first byte of U+FFFE and U+FFFF, and always before the end. */
+ * character, or 0xef, the first byte of U+FFFE and U+FFFF. It leaves the last bytes to the caller,
+ * because each round also reads one byte ahead. fc_simd_first gives the index of the first match,
+ * or 16 if there is none. */
 static size_t skip_plain(struct fc_span text, size_t at)
 {
     for (unsigned plain = 16; plain == 16 && text.len - at > 17; at += plain) {

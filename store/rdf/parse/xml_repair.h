@@ -5,14 +5,16 @@
 #include "store/rdf/parse/term_builder.h"
 #include "store/util/os/spill.h"
 
-/* Appends the repaired text, which has the same number of lines, or nothing if it needs no repair.
- * Each repair is reported through `reader`, whose `ctx` and `line_of` are overwritten. Returns
- * FC_E_NOMEM on failure. */
+/* Writes a repaired copy of `text` to `out`, with the same number of lines. If no repair is needed,
+ * nothing is written, and the caller uses the original. Each repair is reported as a warning
+ * through `reader`. This overwrites the reader's line callback (`line_of` and `ctx`), so set that
+ * afterwards. Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
                                          struct fc_spill_text *out);
 
-/* Converts a text that declares ISO-8859-1 or Windows-1252 to UTF-8, and blanks that declaration.
- * Appends nothing for other encodings. Returns FC_E_NOMEM on failure. */
+/* If the XML declaration names ISO-8859-1 or Windows-1252, appends the text to `out` as UTF-8, with
+ * its encoding="..." replaced by spaces. Appends nothing for other encodings. Returns FC_E_NOMEM on
+ * failure. */
 FC_MUST_USE enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *out);
 
 #endif

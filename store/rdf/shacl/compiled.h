@@ -16,7 +16,9 @@ struct fc_shacl_operands {
     unsigned node_kinds;       /* for sh:nodeKind: the allowed FC_SHACL_KIND_ bits */
     size_t regex;              /* for sh:pattern: an index into the shapes' `regexes` */
     struct fc_xsd_value bound; /* for sh:minInclusive and the other range constraints */
-    const struct fc_shacl_shape *const *siblings; /* for sh:qualifiedValueShapesDisjoint */
+    /* For sh:qualifiedValueShapesDisjoint: a value that conforms to one of these shapes is not
+     * counted. */
+    const struct fc_shacl_shape *const *siblings;
     size_t sibling_count;
 };
 
@@ -24,12 +26,15 @@ struct fc_shacl_operands {
 struct fc_shacl_traits {
     /* A number shared by shapes that refer to each other, or 0 if the shape is not recursive. */
     uint32_t cycle;
-    bool has_notice; /* some of its constraints are ignored */
+    /* The shape itself is malformed or has constraints outside SHACL Core, so some or all of its
+     * constraints are ignored. */
+    bool has_notice;
     /* Constraints are ignored in this shape or in one that it refers to, so conformance is not
      * certain. */
     bool partial;
 };
 
+/* sh:targetNode, sh:targetClass, sh:targetSubjectsOf and sh:targetObjectsOf. */
 enum fc_shacl_target_kind {
     FC_SHACL_TARGET_NODE,
     FC_SHACL_TARGET_CLASS,
@@ -37,26 +42,28 @@ enum fc_shacl_target_kind {
     FC_SHACL_TARGET_OBJECTS,
 };
 
+/* A target selects the nodes of the data that a shape is applied to. */
 struct fc_shacl_target {
     enum fc_shacl_target_kind kind;
     fc_rdf_id term; /* the node, class or predicate that is targeted */
-    uint32_t shape; /* its index */
+    uint32_t shape; /* the shape's index in `list` */
 };
 
 struct fc_shacl_shapes {
-    const struct fc_rdf *graph;
+    const struct fc_rdf *graph; /* the shapes graph; borrowed */
     /* Vocabularies that count as part of every data graph. Its `rdf` is NULL if there are none. */
     struct fc_shacl_graph background;
     struct fc_arena arena;
     struct fc_shacl_shape *list;
     struct fc_shacl_traits *traits; /* one for each shape in `list` */
+    /* The length of `list`, and how many active shapes in it have a target. */
     size_t count, targeted_count;
     struct fc_shacl_target *targets; /* sorted by kind, term and shape */
     size_t target_count;
     size_t unchecked_targets; /* the number of ignored SHACL-SPARQL targets */
     const char **classes;     /* the sorted IRIs of the targeted classes */
     size_t class_count;
-    struct fc_shacl_notice *notices;
+    struct fc_shacl_notice *notices; /* messages about what is ignored */
     size_t notice_count;
     struct fc_regex **regexes;
     size_t regex_count;

@@ -1,3 +1,7 @@
+/* Fields are built in three steps: collect the shapes that apply to the node, group the property
+ * shapes among them by predicate, and merge each group into one field. A shape with a `path` is a
+ * property shape, and one without is a node shape. A constraint's "component" is its kind, such as
+ * sh:minCount. */
 #include "store/rdf/shacl/form_fields.h"
 
 #include <stdlib.h>
@@ -52,8 +56,8 @@ static const char *text_of(struct fc_rdf_term term)
 static void merge_value_constraint(struct fc_shacl_field *field,
                                    const struct fc_shacl_constraint *constraint)
 {
-    /* For each component that a field stores as a whole, the member that receives it.
-     * FC_SHACL_QUALIFIED_MAX_COUNT is the last component. */
+    /* The field keeps a pointer to constraints of these kinds. The table gives the member for each,
+     * and NULL for all other kinds. FC_SHACL_QUALIFIED_MAX_COUNT is the last component. */
     const struct fc_shacl_constraint **const slots[FC_SHACL_QUALIFIED_MAX_COUNT + 1] = {
         [FC_SHACL_IN] = &field->in,
         [FC_SHACL_PATTERN] = &field->pattern,
@@ -94,7 +98,7 @@ static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shap
         merge_value_constraint(field, constraint);
     }
 
-    /* The first shape that has an annotation supplies it. */
+    /* The first shape that has an annotation supplies it. A term of kind 0 is absent. */
     if (field->names.count == 0)
         field->names = shape->names;
     if (field->descriptions.count == 0)
@@ -109,7 +113,7 @@ static void merge_shape(struct fc_shacl_field *field, const struct fc_shacl_shap
     }
 }
 
-/* Does nothing if `shape` is a property shape. */
+/* Merges the value constraints of a node shape. Does nothing for a property shape. */
 static void merge_node_shape(struct fc_shacl_field *field, const struct fc_shacl_shape *shape)
 {
     if (shape->path)
@@ -128,13 +132,13 @@ static void merge_nested(struct fc_shacl_field *field)
         return;
 
     /* Alternatives supply only a datatype and a class, so they are merged into a scratch field. */
-    struct fc_shacl_field first = {0};
+    struct fc_shacl_field scratch = {0};
     for (size_t i = 0; i < field->alternatives->shape_count; i++)
-        merge_node_shape(&first, field->alternatives->shapes[i]);
+        merge_node_shape(&scratch, field->alternatives->shapes[i]);
     if (!field->datatype)
-        field->datatype = first.datatype;
+        field->datatype = scratch.datatype;
     if (!field->class_iri)
-        field->class_iri = first.class_iri;
+        field->class_iri = scratch.class_iri;
 }
 
 /* Groups property shapes by predicate, with the most severe first, so that those take precedence in
@@ -150,7 +154,7 @@ static int by_predicate(const void *a, const void *b)
     return (x->index > y->index) - (x->index < y->index);
 }
 
-static int by_position(const void *a, const void *b)
+static int by_form_order(const void *a, const void *b)
 {
     const struct fc_shacl_field *x = a, *y = b;
     if (x->has_order != y->has_order)
@@ -189,7 +193,7 @@ static enum fc_err make_fields(struct shape_set *set, struct fc_shacl_field **ou
 
     for (size_t i = 0; i < count; i++)
         merge_nested(&fields[i]);
-    qsort(fields, count, sizeof *fields, by_position);
+    qsort(fields, count, sizeof *fields, by_form_order);
     *out = fields;
     *out_count = count;
     return FC_OK;
@@ -204,7 +208,8 @@ static void add_shapes_targeting(struct shape_set *set, const struct fc_rdf_term
         add_shape(set, &set->shapes->list[targets[i].shape]);
 }
 
-/* Adds the shapes that target the class, or one of its superclasses in the background graph. */
+/* Adds the shapes that target the class or one of its superclasses. The class hierarchy comes from
+ * the "background" graph, the vocabularies that were given to fc_shacl_compile. */
 static enum fc_err add_shapes_of_class(struct shape_set *set, const char *class_iri)
 {
     const struct fc_shacl_graph *background = &set->shapes->background;
@@ -225,9 +230,9 @@ static enum fc_err add_shapes_of_class(struct shape_set *set, const char *class_
 }
 
 /* Starts from `shape`, or from the class if `shape` is NULL. */
-static enum fc_err find_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
-                               const struct fc_shacl_shape *shape, struct fc_shacl_field **fields,
-                               size_t *count)
+static enum fc_err build_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
+                                const struct fc_shacl_shape *shape, struct fc_shacl_field **fields,
+                                size_t *count)
 {
     struct shape_set set = {.shapes = shapes,
                             .list = calloc(shapes->count + 1, sizeof *set.list),
@@ -249,14 +254,14 @@ static enum fc_err find_fields(const struct fc_shacl_shapes *shapes, const char 
 enum fc_err fc_shacl_class_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
                                   struct fc_shacl_field **fields, size_t *count)
 {
-    return find_fields(shapes, class_iri, NULL, fields, count);
+    return build_fields(shapes, class_iri, NULL, fields, count);
 }
 
 enum fc_err fc_shacl_shape_fields(const struct fc_shacl_shapes *shapes,
                                   const struct fc_shacl_shape *shape,
                                   struct fc_shacl_field **fields, size_t *count)
 {
-    return find_fields(shapes, NULL, shape, fields, count);
+    return build_fields(shapes, NULL, shape, fields, count);
 }
 
 const char *const *fc_shacl_target_classes(const struct fc_shacl_shapes *shapes, size_t *count)
