@@ -4,11 +4,11 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-/* Up to this many statements, a scan beats a binary search, which must compare predicates by
- * text. */
+/* A subject's statements are sorted by the text of their predicates, not by id. Up to this many, a
+ * scan that compares ids beats a binary search that compares texts. */
 enum { LINEAR_SCAN_STATEMENTS = 64 };
 
-static void drop_inverse(struct fc_shacl_graph *graph)
+static void free_object_index(struct fc_shacl_graph *graph)
 {
     free(graph->by_object);
     free(graph->object_starts);
@@ -19,7 +19,7 @@ static void drop_inverse(struct fc_shacl_graph *graph)
 enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_rdf *rdf)
 {
     size_t terms = fc_rdf_term_count(rdf), at = 0;
-    drop_inverse(graph);
+    free_object_index(graph);
     if (!fc_reserve(graph->starts, graph->starts_cap, terms + 1, 256))
         return FC_E_NOMEM;
 
@@ -37,18 +37,21 @@ enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_r
     return FC_OK;
 }
 
-/* Sorts the statements by object or by predicate, stably. `starts` has two more slots than there
- * are terms. Counts are stored two slots up and consumed one slot up, so that afterwards starts[id]
- * is the position of the term's first statement. */
+/* Copies the statements to `to`, stably sorted by the id of their object or of their predicate.
+ * Afterwards, starts[id] is the position of the first statement with that id. `starts` needs two
+ * more slots than there are terms. */
 static void counting_sort(const struct fc_shacl_graph *graph, const struct fc_rdf_triple *from,
                           bool by_object, struct fc_rdf_triple *to, size_t *starts)
 {
     size_t slots = (size_t)graph->term_count + 2;
     memset(starts, 0, slots * sizeof *starts);
+    /* Count each id in starts[id + 2]. */
     for (size_t i = 0; i < graph->all.count; i++)
         starts[(size_t)(by_object ? from[i].o : from[i].p) + 2]++;
+    /* After summing, starts[id + 1] is where the statements for `id` begin. */
     for (size_t i = 1; i < slots; i++)
         starts[i] += starts[i - 1];
+    /* Use that slot as the write position. It ends up where the statements for id + 1 begin. */
     for (size_t i = 0; i < graph->all.count; i++)
         to[starts[(size_t)(by_object ? from[i].o : from[i].p) + 1]++] = from[i];
 }
@@ -67,7 +70,7 @@ enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph)
         counting_sort(graph, graph->all.triples, false, by_predicate, graph->object_starts);
         counting_sort(graph, by_predicate, true, graph->by_object, graph->object_starts);
     } else {
-        drop_inverse(graph);
+        free_object_index(graph);
     }
     free(by_predicate);
     return allocated ? FC_OK : FC_E_NOMEM;
@@ -75,7 +78,7 @@ enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph)
 
 void fc_shacl_graph_finish(struct fc_shacl_graph *graph)
 {
-    drop_inverse(graph);
+    free_object_index(graph);
     free(graph->starts);
     *graph = (struct fc_shacl_graph){0};
 }

@@ -1,4 +1,5 @@
-/* Index over a sorted graph: statements by subject and, on request, by object. */
+/* An index over a sorted RDF graph (fc_rdf_sort), for SHACL. It finds statements by subject and, on
+ * request, by object. */
 #ifndef FC_STORE_RDF_SHACL_GRAPH_H
 #define FC_STORE_RDF_SHACL_GRAPH_H
 
@@ -18,7 +19,8 @@ struct fc_shacl_graph { /* all zero is empty */
     uint32_t term_count;
     fc_rdf_id type, subclass_of; /* rdf:type and rdfs:subClassOf; FC_RDF_NONE if absent */
     size_t *starts, starts_cap;  /* by subject id: the position of its first statement in `all` */
-    /* sorted by object and predicate; NULL until fc_shacl_graph_invert */
+    /* A copy of the statements, sorted by object and predicate. It is NULL until the index by
+     * object is built. */
     struct fc_rdf_triple *by_object;
     size_t *object_starts; /* by object id: the position of its first statement in `by_object` */
 };
@@ -40,8 +42,9 @@ struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc
 struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_rdf_id o,
                                         fc_rdf_id p);
 
-/* Lists the class `start` followed by all its superclasses, or else by its subclasses, which needs
- * the index by object. The caller frees the array. Can fail with FC_E_NOMEM. */
+/* Lists the class `start`, followed by all its direct and indirect superclasses. If `subclasses` is
+ * true, lists its subclasses instead, which needs the index by object. The list is empty if `start`
+ * is FC_RDF_NONE. The caller frees the array. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id start,
                                                bool subclasses, fc_rdf_id **classes, size_t *count);
 

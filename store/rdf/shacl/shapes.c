@@ -20,6 +20,7 @@ const char *fc_shacl_component_iri(enum fc_shacl_component component)
     return iris[component];
 }
 
+/* Returns the part of a language tag before its first hyphen: "de" for "de-AT". */
 static struct fc_span primary_subtag(struct fc_span tag)
 {
     return fc_span_take(&tag, '-');
@@ -95,6 +96,7 @@ const struct fc_shacl_target *fc_shacl_targets_of(const struct fc_shacl_shapes *
                                                   enum fc_shacl_target_kind kind, fc_rdf_id term,
                                                   size_t *count)
 {
+    /* The targets are sorted by kind and then by term. */
     const struct fc_shacl_target *all = shapes->targets;
     size_t first = fc_lower_bound(i, shapes->target_count,
                                   all[i].kind != kind ? all[i].kind < kind : all[i].term < term);
@@ -107,14 +109,14 @@ const struct fc_shacl_target *fc_shacl_targets_of(const struct fc_shacl_shapes *
 
 void fc_shacl_term_put(struct fc_buf *out, const struct fc_rdf_term *term)
 {
-    size_t local;
+    size_t local_start;
     const struct fc_rdf_prefix *prefix =
-        term->kind == FC_RDF_IRI ? fc_rdf_prefix_of(term->text, &local) : NULL;
+        term->kind == FC_RDF_IRI ? fc_rdf_prefix_of(term->text, &local_start) : NULL;
     struct fc_rdf_term shown = *term;
     if (prefix) {
         fc_buf_text(out, prefix->prefix);
         fc_buf_text(out, ":");
-        fc_buf_append(out, term->text.data + local, term->text.len - local);
+        fc_buf_append(out, term->text.data + local_start, term->text.len - local_start);
         return;
     }
     if (term->kind == FC_RDF_LITERAL)
@@ -143,11 +145,12 @@ void fc_shacl_path_put(struct fc_buf *out, const struct fc_shacl_path *path)
     }
     fc_buf_text(out, syntax[path->kind].before);
     for (size_t i = 0; i < path->part_count; i++) {
-        bool grouped = syntax[path->parts[i].kind].precedence <= syntax[path->kind].precedence;
+        bool needs_parentheses =
+            syntax[path->parts[i].kind].precedence <= syntax[path->kind].precedence;
         fc_buf_text(out, i > 0 ? syntax[path->kind].between : "");
-        fc_buf_text(out, grouped ? "(" : "");
+        fc_buf_text(out, needs_parentheses ? "(" : "");
         fc_shacl_path_put(out, &path->parts[i]);
-        fc_buf_text(out, grouped ? ")" : "");
+        fc_buf_text(out, needs_parentheses ? ")" : "");
     }
     fc_buf_text(out, syntax[path->kind].after);
 }

@@ -8,7 +8,9 @@
 
 #define FC_SHACL_NS "http://www.w3.org/ns/shacl#"
 
-/* Columns: the component's name without "ConstraintComponent"; its main parameter. */
+/* The constraint components of SHACL Core, that is, the kinds of constraint. The columns are the
+ * enumerator, the component's name without "ConstraintComponent", and its "main parameter": the
+ * property that introduces such a constraint in a shape. */
 #define FC_SHACL_COMPONENT_TABLE(X)                                                                \
     X(MIN_COUNT, "MinCount", "minCount")                                                           \
     X(MAX_COUNT, "MaxCount", "maxCount")                                                           \
@@ -48,7 +50,7 @@ enum fc_shacl_component {
 /* Returns an IRI such as "http://www.w3.org/ns/shacl#MinCountConstraintComponent". */
 const char *fc_shacl_component_iri(enum fc_shacl_component component);
 
-/* A severity that SHACL does not define counts as a violation; the shape has its IRI. */
+/* A custom severity counts as a violation. Its IRI is kept in the shape's `severity_iri`. */
 enum fc_shacl_severity { FC_SHACL_VIOLATION, FC_SHACL_WARNING, FC_SHACL_INFO };
 
 enum fc_shacl_path_kind {
@@ -63,10 +65,12 @@ enum fc_shacl_path_kind {
 
 struct fc_shacl_path {
     enum fc_shacl_path_kind kind;
-    struct fc_rdf_term predicate;      /* of a predicate path */
-    const struct fc_shacl_path *parts; /* of a sequence or alternative; one for the other kinds */
+    struct fc_rdf_term predicate; /* of a predicate path */
+    /* The members of a sequence or alternative, or the single operand of an inverse or repeated
+     * path. */
+    const struct fc_shacl_path *parts;
     size_t part_count;
-    fc_rdf_id id; /* private */
+    fc_rdf_id id; /* private: its node in the shapes graph */
 };
 
 struct fc_shacl_shape;
@@ -119,6 +123,7 @@ enum fc_shacl_notice_kind {
     FC_SHACL_NOTICE_UNCHECKED, /* a SHACL-SPARQL constraint, target or component is ignored */
 };
 
+/* A message from the compiler about a shape that will not be checked, or not fully. */
 struct fc_shacl_notice {
     enum fc_shacl_notice_kind kind;
     const struct fc_shacl_shape *shape;
@@ -130,9 +135,10 @@ struct fc_shacl_shapes;
 /* Compiles all shapes in the default graph of `graph`. Problems in shapes become notices; the only
  * error is FC_E_NOMEM. The caller resolves owl:imports.
  *
- * `background` may be NULL, or `graph` itself. Its statements count as part of every data graph for
- * sh:class, class hierarchies and paths, but it supplies no focus nodes. Both graphs must be sorted
- * (fc_rdf_sort). They are borrowed, and must not change while the shapes exist. */
+ * `background` holds vocabularies, such as a class hierarchy. It may be NULL, or `graph` itself.
+ * Its statements count as part of every data graph for sh:class, class hierarchies and paths, but
+ * targets never select its nodes for validation. Both graphs must be sorted (fc_rdf_sort). They are
+ * borrowed, and must not change while the shapes exist. */
 FC_MUST_USE enum fc_err fc_shacl_compile(const struct fc_rdf *graph,
                                          const struct fc_rdf *background,
                                          struct fc_shacl_shapes **shapes);

@@ -31,8 +31,9 @@ static bool put_iri_value(const struct fc_shacl_reader *reader, fc_rdf_id id, in
     return true;
 }
 
-/* Names a shape for a notice. A blank node's label does not help to find it, so it is named by its
- * path or target class, and by its parents. */
+/* Appends a shape's name for a notice. A blank node's label would not help the user to find it.
+ * Such a shape is described by its path or target class, and by the shapes that contain it: "the
+ * property shape for dct:title in the shape ex:Dataset". */
 static void put_shape_name(const struct fc_shacl_reader *reader, fc_rdf_id id, struct fc_buf *out)
 {
     for (unsigned level = 0; id != FC_RDF_NONE && level <= NAMED_ANCESTORS; level++) {
@@ -51,7 +52,8 @@ static void put_shape_name(const struct fc_shacl_reader *reader, fc_rdf_id id, s
     }
 }
 
-/* The notice's text is the shape's name, `lead` and the reader's `problem`. */
+/* Adds a notice, whose text is the shape's name, `lead` and `reader->problem`. Then clears that
+ * problem. */
 static void add_notice(struct fc_shacl_reader *reader, const struct fc_shacl_shape *shape,
                        enum fc_shacl_notice_kind kind, const char *lead)
 {
@@ -81,6 +83,7 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
     static const char lead[] = " is not fully checked: ";
     struct fc_shacl_range about = fc_shacl_graph_about(&reader->graph, shape->id);
     fc_rdf_id last = FC_RDF_NONE;
+    /* The four keywords are consecutive in their enum. */
     for (int keyword = FC_SH_TARGET; keyword <= FC_SH_EXPRESSION; keyword++) {
         if (fc_shacl_read_all(reader, shape->id, keyword).count > 0) {
             /* This only formats the text: add_notice clears the problem, and the shape stays
@@ -88,6 +91,8 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
             fc_shacl_reader_reject(reader, keyword,
                                    "is not part of SHACL Core and is left unchecked", FC_RDF_NONE);
             add_notice(reader, shape, FC_SHACL_NOTICE_UNCHECKED, lead);
+            /* An ignored sh:target may select any node, so it is counted for the whole set of
+             * shapes. An ignored constraint matters only where this shape applies. */
             if (keyword == FC_SH_TARGET)
                 reader->shapes->unchecked_targets++;
             else
@@ -95,7 +100,8 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
         }
     }
 
-    /* A custom component shows by its parameters. Consecutive statements for the same one get a
+    /* A shape uses a custom component if one of its predicates is a parameter of that component,
+     * which discover.c has noted in `terms`. Consecutive statements for the same component get a
      * single notice. */
     for (size_t i = 0; i < about.count; i++) {
         fc_rdf_id component = reader->terms[about.triples[i].p].component;
@@ -133,7 +139,8 @@ static struct fc_rdf_term read_first(const struct fc_shacl_reader *reader, fc_rd
                             : (struct fc_rdf_term){0};
 }
 
-/* These do not affect validation, so a wrong value never makes a shape malformed. */
+/* Reads the texts and the hints for forms. They do not affect validation, so a wrong value never
+ * makes a shape malformed. */
 static void read_annotations(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape)
 {
     struct fc_rdf_term order = read_first(reader, shape->id, FC_SH_ORDER);
@@ -172,6 +179,7 @@ static void read_severity(struct fc_shacl_reader *reader, struct fc_shacl_shape 
         shape->severity = FC_SHACL_INFO;
 }
 
+/* Reads sh:path. It is optional, unless another shape refers to this one with sh:property. */
 static void read_shape_path(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape)
 {
     fc_rdf_id node = fc_shacl_read_one(reader, shape->id, FC_SH_PATH);
@@ -219,7 +227,8 @@ static void add_target(struct fc_shacl_reader *reader, struct fc_shacl_target ta
         reader->failed = true;
 }
 
-/* Returns whether the shape has a target. */
+/* Adds the shape's targets to the common list, and returns whether it has any. Only sh:targetNode
+ * may have a value that is not an IRI. */
 static bool read_targets(struct fc_shacl_reader *reader, const struct fc_shacl_shape *shape)
 {
     size_t before = reader->shapes->target_count;
@@ -246,7 +255,8 @@ static bool read_targets(struct fc_shacl_reader *reader, const struct fc_shacl_s
     return reader->shapes->target_count > before;
 }
 
-/* A malformed shape keeps its targets, so that a report can say that something was not checked. */
+/* Compiles one shape. A malformed shape loses its constraints but keeps its targets, so that a
+ * report can say that something was not checked. */
 static void read_shape(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape)
 {
     fc_buf_clear(&reader->problem);

@@ -1,5 +1,11 @@
 /* Compiles the constraints of a shape (SHACL section 4), and checks that their parameters are
- * well-formed. */
+ * well-formed.
+ *
+ * A "component" is a kind of constraint. Its "main parameter" is the property that introduces it,
+ * such as sh:pattern, as opposed to sh:flags. A "keyword" is the number of a SHACL property
+ * (reader.h). fc_shacl_reader_reject marks the shape as malformed, records the reason in
+ * `reader->problem`, and returns false. fc_shacl_reader_spend does the same if the work limit for
+ * compiling is exceeded. */
 #include <stdlib.h>
 
 #include "store/rdf/shacl/compile/reader.h"
@@ -15,9 +21,9 @@ struct draft {
     struct fc_shacl_reader *reader;
     const struct fc_shacl_shape *shape;
     struct fc_shacl_constraint *constraint;
-    struct fc_shacl_operands *operands;
-    int keyword;     /* its main parameter */
-    fc_rdf_id value; /* that parameter's value */
+    struct fc_shacl_operands *operands; /* what only the validator needs of it */
+    int keyword;                        /* its main parameter */
+    fc_rdf_id value;                    /* that parameter's value */
 };
 
 /* Rejects the shape with `problem` unless the condition holds. Returns the condition. */
@@ -109,6 +115,7 @@ static bool read_pattern(const struct draft *draft)
         draft->operands->regex = shapes->regex_count++;
     } else if (err == FC_E_NOMEM) {
         reader->failed = true;
+        /* Only a shape's first problem is recorded. */
     } else if (reader->problem.len == 0) {
         /* Start the message with "sh:pattern ", and complete it here. */
         fc_shacl_reader_reject(reader, draft->keyword, "", FC_RDF_NONE);
@@ -119,6 +126,8 @@ static bool read_pattern(const struct draft *draft)
     return err == FC_OK;
 }
 
+/* Stores a list twice: as terms in the given order, and as sorted ids for the validator's binary
+ * search. */
 static bool set_members(const struct draft *draft, struct fc_shacl_list list)
 {
     struct fc_rdf_term *values = fc_shacl_reader_alloc(draft->reader, list.count, sizeof *values);
@@ -136,19 +145,20 @@ static bool set_members(const struct draft *draft, struct fc_shacl_list list)
     return true;
 }
 
-/* A list that several shapes share is compiled only once. */
+/* Reads sh:in. Several shapes may share one list, so the compiled constraint is remembered under
+ * the list's first cell, and copied for the others. */
 static bool read_in(const struct draft *draft)
 {
-    struct fc_shacl_term_info *head = &draft->reader->terms[draft->value];
+    struct fc_shacl_term_info *list_head = &draft->reader->terms[draft->value];
     struct fc_shacl_list list;
-    if (head->in) {
-        *draft->constraint = *head->in;
+    if (list_head->in) {
+        *draft->constraint = *list_head->in;
         return true;
     }
     if (!fc_shacl_read_list(draft->reader, draft->keyword, draft->value, &list) ||
         !set_members(draft, list))
         return false;
-    head->in = draft->constraint;
+    list_head->in = draft->constraint;
     return true;
 }
 
@@ -172,7 +182,7 @@ static bool read_closed(const struct draft *draft)
     struct fc_shacl_range properties = fc_shacl_read_all(reader, draft->shape->id, FC_SH_PROPERTY);
     struct fc_shacl_range lists =
         fc_shacl_read_all(reader, draft->shape->id, FC_SH_IGNORED_PROPERTIES);
-    struct fc_buf allowed = {0};
+    struct fc_buf allowed = {0}; /* an array of fc_rdf_id */
     if (!fc_shacl_read_flag(reader, draft->keyword, draft->value))
         return false;
 
@@ -220,9 +230,11 @@ static bool read_shape_list(const struct draft *draft)
            set_shapes(draft, draft->keyword, list);
 }
 
-/* Collects the sibling shapes (section 4.7.3): the other qualified value shapes of the shapes that
- * have this property shape. */
-static bool read_siblings(const struct draft *draft, fc_rdf_id own_shape)
+/* Collects the sibling shapes for sh:qualifiedValueShapesDisjoint (section 4.7.3). The "parents"
+ * are the shapes that refer to the current one with sh:property. The siblings are the values of
+ * sh:qualifiedValueShape in all of the parents' property shapes, except `own_value_shape`. A value
+ * that conforms to a sibling will not be counted. */
+static bool read_siblings(const struct draft *draft, fc_rdf_id own_value_shape)
 {
     struct fc_shacl_reader *reader = draft->reader;
     struct fc_shacl_range parents =
@@ -239,11 +251,11 @@ static bool read_siblings(const struct draft *draft, fc_rdf_id own_shape)
         struct fc_shacl_range others =
             fc_shacl_read_all(reader, parents.triples[i].s, FC_SH_PROPERTY);
         for (size_t k = 0; k < others.count; k++) {
-            struct fc_shacl_range shape =
+            struct fc_shacl_range qualified =
                 fc_shacl_read_all(reader, others.triples[k].o, FC_SH_QUALIFIED_VALUE_SHAPE);
-            if (shape.count != 1 || shape.triples[0].o == own_shape)
+            if (qualified.count != 1 || qualified.triples[0].o == own_value_shape)
                 continue;
-            const struct fc_shacl_term_info *sibling = &reader->terms[shape.triples[0].o];
+            const struct fc_shacl_term_info *sibling = &reader->terms[qualified.triples[0].o];
             if (sibling->is_shape)
                 siblings[draft->operands->sibling_count++] = &reader->shapes->list[sibling->shape];
         }
@@ -252,6 +264,8 @@ static bool read_siblings(const struct draft *draft, fc_rdf_id own_shape)
     return siblings != NULL;
 }
 
+/* Reads sh:qualifiedMinCount or sh:qualifiedMaxCount. Without an sh:qualifiedValueShape, the count
+ * has no effect. */
 static bool read_qualified(const struct draft *draft)
 {
     fc_rdf_id shape =

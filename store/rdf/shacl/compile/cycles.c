@@ -1,5 +1,6 @@
-/* Tarjan's algorithm, with one vertex per shape. It is iterative, so that a long chain of shapes
- * cannot overflow the call stack. */
+/* Tarjan's algorithm for strongly connected components. Each shape is a vertex, with an edge to
+ * every shape that it refers to. The search is iterative, so that a long chain of shapes cannot
+ * overflow the call stack. Tarjan's stack is a linked list through the vertices. */
 #include "store/rdf/shacl/compile/cycles.h"
 
 #include <stdlib.h>
@@ -64,6 +65,8 @@ static void finish_component(struct search *search, uint32_t root)
 {
     uint32_t bottom = search->vertices[root].below;
     bool recursive = false, partial = false;
+    /* `has_notice` marks a shape with ignored constraints. One such shape makes its whole component
+     * partial, and every component that refers to it. */
     for (uint32_t at = search->top; at != bottom; at = search->vertices[at].below) {
         partial |= search->traits[at].has_notice;
         for (size_t i = search->vertices[at].first_edge; i < search->vertices[at].end_edge; i++) {
@@ -71,6 +74,7 @@ static void finish_component(struct search *search, uint32_t root)
             partial |= search->traits[search->edges[i]].partial;
         }
     }
+    /* A cycle is numbered after its root, plus 1 because 0 means none. */
     for (; search->top != bottom; search->top = search->vertices[search->top].below) {
         search->vertices[search->top].finished = true;
         search->traits[search->top].cycle = recursive ? root + 1 : 0;
