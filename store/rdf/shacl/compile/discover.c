@@ -1,3 +1,6 @@
+/* A node is a shape if it has the type sh:NodeShape or sh:PropertyShape, if it has a target or a
+ * constraint, or if another shape refers to it as one. The mark_* functions record their findings
+ * in `reader->terms`, which is indexed by term id. */
 #include "store/rdf/shacl/compile/discover.h"
 
 #include <stdlib.h>
@@ -20,7 +23,9 @@ static bool in_shacl_namespace(const struct fc_shacl_reader *reader, fc_rdf_id i
     return fc_span_begins(fc_rdf_term(reader->graph.rdf, id).text, fc_span_str(FC_SHACL_NS));
 }
 
-/* A shape uses a custom component if it has one of the component's own mandatory parameters. */
+/* Marks the predicates that are mandatory parameters of the constraint component `id`. The compiler
+ * later takes a shape with such a predicate to use that component. Components and predicates in
+ * SHACL's own namespace are not custom, and are skipped. */
 static void mark_component(struct fc_shacl_reader *reader, fc_rdf_id id)
 {
     struct fc_shacl_range parameters = fc_shacl_read_all(reader, id, FC_SH_PARAMETER);
@@ -53,6 +58,7 @@ static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri
     free(classes);
 }
 
+/* Marks `child` as a shape. Its first parent is remembered, to name it in messages. */
 static void mark_child(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id child)
 {
     mark_shape(reader, child);
@@ -68,6 +74,7 @@ static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rd
         struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_first);
         struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_rest);
         reader->terms[cell].is_visited_cell = true;
+        /* A malformed cell or rdf:nil leaves `cell` unchanged, which ends the loop. */
         if (first.count == 1 && rest.count == 1) {
             mark_child(reader, parent, first.triples[0].o);
             cell = rest.triples[0].o;
@@ -75,11 +82,13 @@ static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rd
     }
 }
 
-/* Targets and parameters make their subject a shape, and some make their object one. */
+/* A statement that gives a target or a constraint makes its subject a shape. If the constraint
+ * refers to other shapes, those are marked too. */
 static void mark_statement(struct fc_shacl_reader *reader, const struct fc_rdf_triple *statement)
 {
-    /* Look for the predicate among the keywords that imply a shape. These come first, and end with
-     * sh:qualifiedValueShape. */
+    /* A "keyword" is the number of a SHACL property: FC_SHACL_* for those that introduce a
+     * constraint, and FC_SH_* for the others. The keywords that imply a shape come first, and end
+     * with sh:qualifiedValueShape. Look for the predicate among these. */
     int keyword = 0;
     while (keyword <= FC_SH_QUALIFIED_VALUE_SHAPE && reader->keywords[keyword] != statement->p)
         keyword++;

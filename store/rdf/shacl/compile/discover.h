@@ -4,7 +4,9 @@
 
 #include "store/rdf/shacl/compile/reader.h"
 
-/* Fills the reader's `terms`, and allocates the shapes in the order of their terms. */
+/* Records in `reader->terms` which nodes are shapes, classes or parameters of custom components.
+ * Then allocates the list of shapes, in the order of their ids, for the caller to fill in. Sets
+ * `reader->failed` if memory runs out. */
 void fc_shacl_discover(struct fc_shacl_reader *reader);
 
 #endif

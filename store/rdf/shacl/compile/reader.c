@@ -89,7 +89,8 @@ fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, i
     return values.count == 1 ? values.triples[0].o : FC_RDF_NONE;
 }
 
-/* SHACL names only the literal true, and W3C's tests require that "1" does not count. */
+/* "1"^^xsd:boolean is a valid boolean, but counts as false here. SHACL speaks only of the literal
+ * true, and W3C's tests require that reading. */
 bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int keyword, fc_rdf_id value)
 {
     struct fc_xsd_value parsed;
@@ -123,7 +124,8 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id h
             checkpoint = cell;
         cell = list_rest(reader, cell);
         if (cell == FC_RDF_NONE || cell == checkpoint) {
-            /* Quote the value only if it is an IRI or a literal that is no list at all. */
+            /* The message quotes the value only if it is an IRI or a literal that is not a list at
+             * all. */
             bool quote = count == 0 && cell == FC_RDF_NONE &&
                          fc_rdf_kind(reader->graph.rdf, head) != FC_RDF_BLANK;
             return fc_shacl_reader_reject(reader, keyword, "must be a well-formed RDF list",
@@ -144,7 +146,8 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id h
     return true;
 }
 
-/* Finds the kind of a path that is a blank node, and the nodes of its parts. */
+/* Finds the kind of a path that is a blank node, and the nodes of its parts. An RDF list is a
+ * sequence. Any other node must have exactly one operator, as in [ sh:inversePath ex:parent ]. */
 static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
                           enum fc_shacl_path_kind *kind, struct fc_shacl_list *parts)
 {
@@ -176,11 +179,14 @@ static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
             reader, FC_SH_PATH, "has a blank node that is not a list or exactly one path operator",
             FC_RDF_NONE);
     }
+    /* The operand of sh:alternativePath is a list, whose members are the real parts. */
     if (*kind == FC_SHACL_PATH_ALTERNATIVE)
         return fc_shacl_read_list(reader, FC_SH_ALTERNATIVE_PATH, parts->ids[0], parts);
     return true;
 }
 
+/* Reads a path recursively. `*total_parts` counts the parts of the whole path. A path that contains
+ * itself runs into the limit on depth or on parts. */
 static bool read_subpath(struct fc_shacl_reader *reader, fc_rdf_id node, unsigned depth,
                          size_t *total_parts, struct fc_shacl_path *path)
 {

@@ -1,4 +1,9 @@
-/* Reads a shapes graph during compilation: properties, lists, paths and constraints. */
+/* Reads a SHACL shapes graph during compilation: properties, lists, paths and constraints.
+ *
+ * Shapes are read one at a time. A "problem" is a mistake in the current shape. It is recorded in
+ * the reader and makes that shape malformed, but does not stop the compilation. A "component" is a
+ * kind of constraint, and its "main parameter" is the property that introduces it, such as
+ * sh:minCount. */
 #ifndef FC_STORE_RDF_SHACL_COMPILE_READER_H
 #define FC_STORE_RDF_SHACL_COMPILE_READER_H
 
@@ -40,8 +45,8 @@ enum { FC_SHACL_PATH_DEPTH_MAX = 32, FC_SHACL_PATH_PARTS_MAX = 1024 };
     X(PARAMETER, "parameter")                                                                      \
     X(OPTIONAL, "optional")
 
-/* A keyword is one of these properties, or an enum fc_shacl_component, which stands for the
- * component's main parameter. */
+/* A "keyword" is the number of a SHACL property. The values of enum fc_shacl_component come first,
+ * each standing for its main parameter. The properties of the table above follow, as FC_SH_*. */
 enum {
     FC_SH_LAST_COMPONENT = FC_SHACL_QUALIFIED_MAX_COUNT,
 #define FC_SHACL_WORD_ENUM(name, text) FC_SH_##name,
@@ -50,6 +55,7 @@ enum {
         FC_SH_KEYWORD_COUNT
 };
 
+/* The members of an RDF list. */
 struct fc_shacl_list {
     const fc_rdf_id *ids;
     size_t count;
@@ -57,20 +63,27 @@ struct fc_shacl_list {
 
 /* What is known about one term of the shapes graph. */
 struct fc_shacl_term_info {
+    /* `is_visited_cell` marks a list cell that discover.c has walked, so that a cyclic list
+     * ends. */
     bool is_shape, is_class, is_visited_cell;
     uint32_t shape;      /* its index, if it is a shape */
     fc_rdf_id parent;    /* a shape that refers to it, or FC_RDF_NONE */
     fc_rdf_id component; /* the custom component whose parameter it is, or FC_RDF_NONE */
-    const struct fc_shacl_constraint *in; /* the sh:in with this list, which shapes may share */
+    /* If the term is the head of a list under sh:in, the constraint compiled from it, for reuse by
+     * other shapes. Otherwise NULL. */
+    const struct fc_shacl_constraint *in;
 };
 
 struct fc_shacl_reader {
-    struct fc_shacl_shapes *shapes;
-    struct fc_shacl_graph graph;
+    struct fc_shacl_shapes *shapes;   /* the result being built */
+    struct fc_shacl_graph graph;      /* the index of the shapes graph */
     struct fc_shacl_term_info *terms; /* by term id */
-    /* their ids in the shapes graph, or FC_RDF_NONE */
+    /* The ids that the keywords, rdf:first, rdf:rest and rdf:nil have in the shapes graph. Each is
+     * FC_RDF_NONE if the graph does not use it. */
     fc_rdf_id keywords[FC_SH_KEYWORD_COUNT], rdf_first, rdf_rest, rdf_nil;
-    uint64_t work_left;    /* bounds the work on patterns and on shared lists and paths */
+    /* The remaining work budget. Patterns are costly, and a list or path is read again for each
+     * shape that shares it, so the graph's size alone does not bound the work. */
+    uint64_t work_left;
     struct fc_buf problem; /* why the current shape is malformed; empty if it is not */
     bool failed;           /* sticky: out of memory */
 };
@@ -100,7 +113,8 @@ struct fc_shacl_range fc_shacl_read_all(const struct fc_shacl_reader *reader, fc
 /* The only value, or FC_RDF_NONE. Several values are a problem. */
 fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int keyword);
 
-/* Whether `value`, which may be FC_RDF_NONE, is true. Anything but a boolean is a problem. */
+/* Whether `value`, which may be FC_RDF_NONE, is true. Anything but a boolean is a problem. Here and
+ * below, `keyword` only names the property in the message. */
 bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int keyword, fc_rdf_id value);
 
 /* These return false after a problem, or when out of memory. */
