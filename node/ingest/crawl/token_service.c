@@ -80,7 +80,8 @@ static void put_field(struct fc_buf *form, const char *name, struct fc_span valu
     fc_percent_encode(value, form);
 }
 
-/* Both parts are form-encoded first (RFC 6749, section 2.3.1), as a DID contains colons. */
+/* Builds the value of a Basic Authorization header. The client id and the secret are form-encoded
+ * first (RFC 6749, section 2.3.1), which matters because an id that is a DID contains colons. */
 static void put_basic(const struct fc_token_service *service, struct fc_buf *header)
 {
     struct fc_buf pair = {0};
@@ -94,7 +95,8 @@ static void put_basic(const struct fc_token_service *service, struct fc_buf *hea
     fc_token_wipe_buffer(&pair);
 }
 
-/* `*response` is NULL if the response is not JSON. */
+/* Sends one request, with the secret in the form if `in_form`, and otherwise in a header. The
+ * caller frees `*response`, which is NULL if the response is not JSON. */
 static enum fc_err post_token_request(struct fc_token_service *service, bool in_form,
                                       unsigned *status, struct fc_json_value **response,
                                       struct fc_error *error)
@@ -168,6 +170,7 @@ static enum fc_err explain_failure(unsigned status, const struct fc_json_value *
     enum fc_err err = temporary ? FC_E_IO : FC_E_DENIED;
     fc_error_set(error, err, "the token service responded with status %u%s", status,
                  hint_for_status(status));
+    /* A standard error code gives a better message, which replaces the general one. */
     for (size_t i = 0; code && !temporary && i < sizeof oauth_errors / sizeof oauth_errors[0]; i++)
         if (strcmp(code, oauth_errors[i].code) == 0)
             fc_error_set(error, err, "the token service refused (%s): %s", oauth_errors[i].code,

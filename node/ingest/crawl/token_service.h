@@ -8,7 +8,8 @@
 
 struct fc_token_service;
 
-/* Creates a client. `supply` and `secret` must outlive it. Fails only with FC_E_NOMEM. */
+/* Creates a client. `supply` has the service's URL, the client id and the scopes, and `secret` is
+ * the client secret. Both must outlive the client. Fails only with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_token_service_create(const struct fc_token_supply *supply,
                                                 struct fc_span secret,
                                                 struct fc_token_service **service);
