@@ -45,8 +45,9 @@ static enum fc_err explain_missing_content(struct fc_replica *replica, enum fc_e
     return FC_OK;
 }
 
-/* Fills in `out` for an entry. Its spans point into `storage`. If the content is unavailable, or
- * `with_content` is false, the function still succeeds, and `out->lack` explains the gap. */
+/* Fills in `out` for an entry. Its spans point into the caller's buffer `hold`. The content is
+ * loaded only if `read` is set. If it is not loaded or is unavailable, the function still succeeds,
+ * and `out->lack` has a message that says why. */
 enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash *participant,
                                const struct fc_entry *entry, bool read, struct fc_buf *hold,
                                struct fc_xfsc_asset *out)
@@ -77,13 +78,13 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
 
 /* -- look-up ----------------------------------------------------------------------------------- */
 
-/* Returns true if the search index is ready. Otherwise the request is suspended until `retry` runs,
+/* Returns true if the search index is ready. Otherwise the request is suspended until `again` runs,
  * or is refused because it has waited too long. */
-bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *retry)
+bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again)
 {
     if (fc_replica_index_state(replica) == FC_INDEX_READY)
         return true;
-    if (!fc_asset_index_waits(call, replica, INDEX_WAIT_MS_MAX, retry)) {
+    if (!fc_asset_index_waits(call, replica, INDEX_WAIT_MS_MAX, again)) {
         fc_http_set(call, "Retry-After", "10");
         fc_xfsc_refuse(call, 503, "server_error",
                        "This node is rebuilding its search index; try again later.");
@@ -376,8 +377,8 @@ static bool has_asset(const struct match_list *keyed)
  *   first.
  *
  * FC_E_BOUND, from a limit or from `each`, ends the list and sets `found->truncated`. Returns false
- * if the request was refused, or is suspended until `retry` runs. */
-bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *retry,
+ * if the request was refused, or is suspended until `again` runs. */
+bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
                   fc_asset_found *each, void *ctx, struct fc_xfsc_found *found)
 {
     struct counter counter = {.each = each, .ctx = ctx};
@@ -388,7 +389,7 @@ bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http
     *found = (struct fc_xfsc_found){.about = false};
     enum fc_err err = fc_xfsc_by_id(replica, keyed.id, keyed.first, add_match, &keyed);
     if (err == FC_OK && (!has_asset(&keyed) || is_squatted(&keyed))) {
-        if (!fc_xfsc_ready(call, replica, retry)) {
+        if (!fc_xfsc_ready(call, replica, again)) {
             free(keyed.items);
             return false;
         }
