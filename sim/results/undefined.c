@@ -55,6 +55,7 @@ const char *fc_measure_why_undefined(const struct fc_summary *summary, enum fc_m
     for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++)
         if (matches(fixed[i].pattern, measure))
             return fixed[i].reason;
+    /* All remaining measures are computed from the deliveries of deltas. */
     return value[FC_MEASURE_DELTAS] == 0 ? "no delta was measured"
                                          : "no measured delta was pushed to a running node";
 }

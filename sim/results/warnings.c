@@ -26,6 +26,7 @@ void fc_warn(struct fc_warnings *warnings, const char *code, uint64_t count, con
         return;
 
     uint32_t at = index_of(warnings, code);
+    /* The last entry is reserved for counting the codes that do not fit. */
     bool overflows = at == warnings->count && at >= FC_WARNINGS_MAX - 1;
     if (overflows)
         at = FC_WARNINGS_MAX - 1;

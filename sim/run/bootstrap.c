@@ -10,6 +10,8 @@
 
 enum { DISHONEST, HONEST };
 
+/* The state is needed if the scenario has bootstrap lists. Light nodes also need it to join during
+ * the run. */
 static bool is_needed(const struct fc_run *run)
 {
     for (uint32_t i = 0; run->fleet.light && i < run->scenario->fault_count; i++)
@@ -20,6 +22,7 @@ static bool is_needed(const struct fc_run *run)
 
 static enum fc_err allow_light_joining(struct fc_run *run)
 {
+    /* In a seeded start, the initial nodes already know each other and have the feeds' heads. */
     bool seeded = run->scenario->federation.start == FC_START_SEEDED;
     const struct fc_light_joining joining = {.members = seeded ? run->fleet.nodes : 0,
                                              .has_heads = seeded,
@@ -43,6 +46,7 @@ enum fc_err fc_bootstrap_begin(struct fc_run *run)
     fc_put_be64(seed + 8, run->scenario->seed);
     fc_rng_init(&state->rng, seed);
 
+    /* `fleet.nodes` counts the initial nodes, and `total` includes those that join later. */
     state->pools[DISHONEST].nodes = calloc(run->fleet.nodes, sizeof(uint32_t));
     state->pools[HONEST].nodes = calloc(run->fleet.nodes, sizeof(uint32_t));
     state->pool_index = malloc(run->fleet.nodes * sizeof(uint32_t));
@@ -129,8 +133,9 @@ void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
 
 /* -- drawing ---------------------------------------------------------------------------------- */
 
-/* Adds peers until the list has `count`. `undrawn` has the number of nodes at the front of each
- * pool that may still be drawn. */
+/* Adds random peers from both pools until the list has `count`, or none is left. The first
+ * `undrawn[i]` nodes of pool i may be drawn, so 0 excludes a pool. A node that is drawn is swapped
+ * behind them. */
 static void draw_peers(struct fc_run *run, uint32_t undrawn[2], uint32_t count,
                        struct fc_eclipse_row *row)
 {
@@ -159,13 +164,15 @@ static void shuffle(struct fc_rng *rng, uint32_t *list, uint32_t count)
     }
 }
 
-/* Honest peers stand in for missing dishonest ones, so that the newcomer can still join. Returns
- * false if the list is shorter than the scenario says, or has another number of dishonest peers. */
+/* Draws a list of `count` peers. If there are too few dishonest nodes, honest ones take their
+ * place, so that the newcomer can still join. Returns false if the list is shorter than the
+ * scenario says, or has another number of dishonest peers. */
 static bool draw_list(struct fc_run *run, uint32_t count, struct fc_eclipse_row *row)
 {
     const struct fc_bootstrap_spec *spec = &run->scenario->bootstrap;
     const struct fc_peer_pool *pools = run->bootstrap->pools;
-    /* UINT32_MAX means that the scenario leaves the number to chance. */
+    /* The scenario may fix the number of either the honest or the dishonest peers. UINT32_MAX means
+     * that it does not. If it fixes neither, the mix is left to chance. */
     uint32_t dishonest = spec->honest != UINT32_MAX ? count - spec->honest : spec->dishonest;
     /* Without bootstrap lists in the scenario, a newcomer gets one honest peer. */
     if (spec->peers == 0)
@@ -174,6 +181,8 @@ static bool draw_list(struct fc_run *run, uint32_t count, struct fc_eclipse_row 
         draw_peers(run, (uint32_t[]){pools[DISHONEST].count, pools[HONEST].count}, count, row);
         return row->peer_count == count;
     }
+
+    /* Draw the dishonest peers, fill up with honest ones, and mix the two. */
     draw_peers(run, (uint32_t[]){pools[DISHONEST].count, 0}, dishonest, row);
     draw_peers(run, (uint32_t[]){0, pools[HONEST].count}, count, row);
     shuffle(&run->bootstrap->rng, row->peers, row->peer_count);

@@ -2,50 +2,58 @@
  * newcomers (collude.c), and whether they are eclipsed (eclipse.c).
  *
  * A newcomer joins knowing only the peers on its list. Colluders are dishonest nodes that try to
- * hide the honest ones from it. It is "eclipsed" if it gets no current head of an honest feed
- * within the scenario's time limit, and "cut off" for as long as they keep it from the honest
- * nodes. */
+ * hide the honest ones from it. The newcomer is "cut off" for as long as it knows nothing of the
+ * honest nodes. It is "eclipsed" if it gets no current head of an honest feed within the scenario's
+ * time limit.
+ *
+ * The initial nodes are those that the scenario starts with. Full nodes run the real core, while
+ * light nodes only model the broadcast. */
 #ifndef FC_SIM_RUN_BOOTSTRAP_H
 #define FC_SIM_RUN_BOOTSTRAP_H
 
 #include "sim/results/eclipse.h"
 #include "sim/run/priv.h"
 
-struct fc_peer_pool { /* initial nodes that are up and can be dialled, in no order */
+/* Candidates for bootstrap lists: initial nodes that are up and can be dialled, in no order. */
+struct fc_peer_pool {
     uint32_t *nodes;
     uint32_t count;
 };
 
 struct fc_newcomer {
-    bool exposed;     /* a listed peer was dishonest or cut off */
-    bool informed;    /* it is known to have the honest nodes' registry records */
+    bool exposed;     /* a peer on its list was dishonest or cut off */
+    bool informed;    /* it has been seen to know of the honest nodes */
     bool captured;    /* at the end, no path of honest links led to it */
     uint64_t down_us; /* when it first went down, or FC_ECLIPSE_NEVER */
-    /* For a full node: by feed, the version of the honest head that it still needs, or 0. NULL once
-     * it has all. */
+    /* The heads that a full node still needs, out of the honest ones that existed when it joined.
+     * This holds a version for each feed, or 0 if none is needed. It is NULL once the node has
+     * all. */
     fc_version *wanted;
     uint32_t wanted_count; /* the feeds in `wanted` that are not 0 */
 };
 
 struct fc_bootstrap_run {
-    struct fc_rng rng;            /* separate, so that protocols are compared on the same lists */
+    /* Only for drawing lists, so that runs of different protocols get the same lists. */
+    struct fc_rng rng;
     struct fc_peer_pool pools[2]; /* dishonest, honest */
     uint32_t *pool_index;         /* each node's index in its pool, or FC_NUMBERS_NONE */
     uint32_t irregular_lists;     /* how many lists could not be drawn as the scenario says */
 
     uint32_t *newcomer_of; /* each node's index in `rows` and `newcomers`, or FC_NUMBERS_NONE */
-    struct fc_eclipse_row *rows;
-    struct fc_newcomer *newcomers;
-    uint32_t count;
+    struct fc_eclipse_row *rows;   /* each newcomer's list and results */
+    struct fc_newcomer *newcomers; /* each newcomer's other state */
+    uint32_t count;                /* the length of both arrays */
 
     uint32_t *colluders; /* ascending */
+    /* `next_recommended` cycles through the colluders as they are recommended to victims. */
     uint32_t colluder_count, next_recommended;
     uint32_t links; /* how many neighbours a newcomer keeps */
     /* The node that published the first honest head. FC_NUMBERS_NONE if none has yet, or all nodes
      * start with heads. */
     uint32_t first_publisher;
-    /* When `first_publisher` first published, and when any other honest node first did. The second
-     * time applies to `first_publisher` itself, whose own head does not count for it. */
+    /* A newcomer cannot get an honest head before another node has published one. Element 0 is when
+     * `first_publisher` first published. Element 1 is when a second honest node did, which is the
+     * time that applies to `first_publisher` itself. Both are 0 if the nodes start with heads. */
     uint64_t first_heads_us[2];
 };
 
@@ -87,11 +95,13 @@ void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_ve
 void fc_eclipse_got_head(void *ctx, uint32_t node);
 
 /* Whether the node is a newcomer that was exposed to dishonest peers and has not learned of the
- * honest nodes. This is a result of the run, so the invariants do not apply to it. */
+ * honest nodes. That is an outcome to be measured, so the run's checks of convergence leave such a
+ * node out. */
 bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node);
 
-/* For a run that did not converge: makes newcomers whose links colluders took over later count as
- * cut off too, with a warning. Returns whether there are any. */
+/* Call if the run did not converge. Marks as `captured` the newcomers to which no path of honest
+ * links leads, and adds a warning. They then count as cut off too. Returns whether there are
+ * any. */
 bool fc_eclipse_find_captured(struct fc_run *run);
 
 /* Judges each newcomer, and adds the measures and warnings. */

@@ -36,6 +36,8 @@ uint64_t fc_churn_draw_us(struct fc_rng *rng, const struct fc_length_spec *spec,
 
 /* -- at a rate -------------------------------------------------------------------------------- */
 
+/* Draws a downtime of at least 1 us. fc_run_wait_us draws an exponential time with the given
+ * mean. */
 static uint64_t downtime_us(struct fc_run *run, const struct fc_fault_spec *spec)
 {
     if (spec->down.distribution == FC_LENGTH_EXPONENTIAL)
@@ -43,12 +45,14 @@ static uint64_t downtime_us(struct fc_run *run, const struct fc_fault_spec *spec
     return fc_churn_draw_us(&run->rng, &spec->down, spec->down_us);
 }
 
-/* A Poisson process: each FC_PHASE_NEXT crashes a random node, and schedules the next one. */
+/* Crashes nodes as a Poisson process. The call with FC_PHASE_BEGIN only schedules the first crash.
+ * Each call with FC_PHASE_NEXT crashes one of the fault's nodes, and schedules the next such call
+ * with fc_fault_go_on. */
 static void churn_at_rate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     const struct fc_fault_spec *spec = &fault->spec;
     uint64_t now_us = fc_run_now_us(run);
-    /* The number of crashes per hour, in millionths. */
+    /* The total number of crashes per hour, in millionths. `per_hour` is the rate for one node. */
     uint64_t per_hour_ppm = (uint64_t)fault->count * spec->per_hour;
     if (fault->ended || per_hour_ppm == 0 || now_us > run->scenario->run_us)
         return;
@@ -60,12 +64,14 @@ static void churn_at_rate(struct fc_run *run, struct fc_active_fault *fault, enu
             fc_run_alarm(run, now_us + downtime_us(run, spec), FC_ACTION_RETURN, node);
         }
     }
+    /* The mean time between crashes: an hour in microseconds, divided by the rate. */
     double mean_us = 3600e6 * 1e6 / (double)per_hour_ppm;
     fc_fault_go_on(run, fault, now_us + 1 + fc_run_wait_us(run, (uint64_t)mean_us));
 }
 
 /* -- in sessions ------------------------------------------------------------------------------ */
 
+/* Schedules the end of a churner's current session or downtime, which calls fc_churn_alarm. */
 static void schedule_transition(struct fc_run *run, uint32_t index)
 {
     struct fc_churner *churner = &run->churners[index];
@@ -117,6 +123,8 @@ void fc_churn_alarm(struct fc_run *run, uint32_t index)
     schedule_transition(run, index);
 }
 
+/* Runs one phase of a churn fault: in sessions if it has a session length, and otherwise at a
+ * rate. */
 void fc_fault_churn(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (fault->spec.session_us == 0)

@@ -1,4 +1,4 @@
-/* Lengths of sessions and downtimes under churn. */
+/* Churn: nodes that keep leaving and returning. A session is a period in which a node is up. */
 #ifndef FC_SIM_CHURN_H
 #define FC_SIM_CHURN_H
 

@@ -4,6 +4,7 @@
 #include "sim/run/classes.h"
 #include "sim/run/priv.h"
 
+/* The extra class is "other", for the nodes that no declared class takes. */
 _Static_assert(FC_SCENARIO_CLASSES_MAX + 1 == FC_SUMMARY_CLASSES_MAX, "a summary has every class");
 
 void fc_run_record_class(struct fc_run *run, uint32_t node)
@@ -17,6 +18,7 @@ void fc_run_record_class(struct fc_run *run, uint32_t node)
     fc_results_member(run->results, node, &member);
 }
 
+/* Whether the scenario adds nodes to this class during the run. */
 static bool has_joiners(const struct fc_scenario *scenario, const char *name)
 {
     for (uint32_t i = 0; i < scenario->fault_count; i++)
@@ -26,6 +28,8 @@ static bool has_joiners(const struct fc_scenario *scenario, const char *name)
     return false;
 }
 
+/* Warns about classes without nodes, and about classes whose broadcast protocol (`spread`) or view
+ * differs from that of the first class with nodes. */
 static void warn_about_classes(struct fc_run *run)
 {
     const struct fc_class *first = NULL;

@@ -21,6 +21,7 @@ static bool lists_its_nodes(const struct fc_class *class)
     return class->spec.pick.kind == FC_PICK_LIST;
 }
 
+/* Whether the scenario makes all nodes of this class dishonest. */
 static bool is_dishonest(const struct fc_scenario *scenario, const struct fc_class *class)
 {
     for (uint32_t i = 0; i < scenario->dishonest_count; i++)
@@ -46,7 +47,8 @@ static bool assign_node_zero(struct fc_classes *classes, const struct fc_scenari
            !classes->list[classes->class_of[0]].spec.dials_only;
 }
 
-/* Draws a class for each unassigned node below `end`, without replacement. */
+/* Gives each unassigned node below `end` one of the vacant places, at random. With
+ * `only_publishers`, only places in classes that publish are used. */
 static void assign_below(struct fc_classes *classes, uint32_t *vacancies, uint32_t end,
                          bool only_publishers)
 {
@@ -86,6 +88,8 @@ static void list_members(struct fc_classes *classes)
     }
 }
 
+/* Assigns all initial nodes: first those that a class lists by number, then node 0, and then the
+ * rest at random. Returns false if no class suits node 0. */
 static bool assign_nodes(struct fc_classes *classes, const struct fc_scenario *scenario)
 {
     uint32_t vacancies[FC_SCENARIO_CLASSES_MAX + 1] = {0}, feeds = scenario->federation.feeds;
@@ -109,6 +113,7 @@ enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario
                             uint32_t total, struct fc_error *error)
 {
     uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
+    /* `sizes` gets one more element than there are declared classes, for "other". */
     bool fits = fc_scenario_class_sizes(scenario, sizes);
     *classes = (struct fc_classes){.count = scenario->class_count,
                                    .declared = scenario->class_count > 0,

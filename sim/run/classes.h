@@ -1,8 +1,11 @@
-/* Which class each node of a run belongs to, and the settings that follow from it.
+/* Which class each node of a run belongs to, and the settings that follow from it. A class is a
+ * named group of nodes with common settings, such as bandwidth and protocols. The initial nodes are
+ * those that the scenario starts with; others may join later.
  *
  * Classes are numbered as in the scenario. Nodes that no class takes form one more class, "other",
- * which has the settings of `federation` and `links`; without `classes:` it is the only one. The
- * assignment depends only on the seed and on the scenario, not on the run's random generator. */
+ * which has the settings of the scenario's sections `federation` and `links`. If the scenario
+ * declares no classes, it is the only one. The assignment depends only on the seed and on the
+ * scenario, not on the run's random generator. */
 #ifndef FC_SIM_CLASSES_H
 #define FC_SIM_CLASSES_H
 
@@ -12,7 +15,7 @@ enum { FC_CLASS_NONE = 0xffff };
 
 struct fc_class {
     struct fc_class_spec spec; /* with inherited values filled in; a bandwidth of 0 is unlimited */
-    uint32_t size;             /* initial nodes */
+    uint32_t size;             /* the number of its initial nodes */
     uint32_t *members;         /* their numbers, ascending */
 };
 
@@ -61,7 +64,7 @@ void fc_classes_join(struct fc_classes *classes, uint32_t node, const char *name
 
 /* A node's own values, drawn from the ranges of its class. A bandwidth of 0 is unlimited. */
 struct fc_class_draw {
-    uint64_t up_bps, down_bps, verify_us;
+    uint64_t up_bps, down_bps, verify_us; /* `verify_us` is the time to verify one message */
 };
 
 struct fc_class_draw fc_classes_draw(const struct fc_classes *classes, uint32_t node);

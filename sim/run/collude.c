@@ -1,6 +1,13 @@
 /* The eclipse attack. Colluders are honest towards the established nodes, so they stay well
- * connected. To a newcomer they all show the same federation: the charter, the colluders and the
- * newcomer itself. sim/network/view_eclipse.h takes its links; this file censors what it hears. */
+ * connected. To a newcomer, their victim, they all show the same federation: the charter, the
+ * colluders and the newcomer itself.
+ *
+ * The attack has two parts. The colluders occupy the victim's links, by running the view of
+ * sim/network/view_eclipse.h, whose callbacks are here. They also censor the records that they send
+ * it.
+ *
+ * `run->fleet.world` is set if the run has full nodes, and `run->fleet.light` if it has light
+ * nodes. The censoring in this file is only for full nodes. */
 #include "net/wire/wire.h"
 #include "sim/network/view_eclipse.h"
 #include "sim/run/bootstrap.h"
@@ -46,6 +53,8 @@ static bool get_target(void *ctx, uint32_t colluder, uint64_t turn, struct fc_ke
     const struct fc_bootstrap_run *state = run->bootstrap;
     uint32_t per_victim =
         state->links < state->colluder_count ? state->links : state->colluder_count;
+    /* `rank` is this colluder's position among the colluders. It makes dial number turn *
+     * colluder_count + rank, and each newcomer receives `per_victim` consecutive dials. */
     uint64_t rank = fc_lower_bound(i, state->colluder_count, state->colluders[i] < colluder);
     uint64_t index = (turn * state->colluder_count + rank) / per_victim;
     if (index >= state->count)
@@ -84,6 +93,7 @@ void fc_collude_prepare(struct fc_run *run, uint32_t node)
 
 /* -- censoring -------------------------------------------------------------------------------- */
 
+/* A simulated participant has the same number as the node that it operates. */
 static bool may_see_participant(const struct fc_run *run, uint32_t victim, const struct fc_hash *id)
 {
     uint32_t owner = fc_world_owner_of(run->fleet.world, id);
@@ -105,6 +115,7 @@ static bool may_see_record(const struct fc_run *run, uint32_t victim, struct fc_
     if (record.type == FC_RECORD_HEAD)
         return fc_head_parse(&record, &body.head) == FC_OK &&
                may_see_participant(run, victim, &body.head.participant);
+    /* A carry record goes with a charter: it lists the earlier records that stay in force. */
     return record.type == FC_RECORD_CHARTER || record.type == FC_RECORD_CARRY;
 }
 

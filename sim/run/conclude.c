@@ -1,4 +1,8 @@
-/* Run summary, and its check against the scenario's expectations. */
+/* Ends a run: builds its summary, and checks that against the limits that the scenario expects.
+ *
+ * `run->fleet` holds the simulated nodes. Its `world` is set if they are full nodes, with replicas,
+ * and is NULL for light nodes. The overlay is the graph of the nodes' links, and the underlay is
+ * the physical network beneath it. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,12 +14,14 @@
 #include "sim/scenario/text.h"
 
 /* Whether `node` is the end that records its link to `peer`. Normally that is the end with the
- * lower number. A victim always does, because colluders do not list their victims as neighbours. */
+ * lower number. The victim of an eclipse attack always does, because the attackers do not list
+ * their victims as neighbours. */
 static bool reports_link(const struct fc_run *run, uint32_t node, uint32_t peer)
 {
     return node < peer || fc_collude_is_victim(run, peer, node);
 }
 
+/* Records the final overlay, without the links that have no physical route. */
 static void record_links(struct fc_run *run)
 {
     uint32_t cap = fc_fleet_count(&run->fleet);
@@ -61,7 +67,8 @@ static bool build_overlay(const struct fc_run *run, struct fc_topology *graph)
     return allocated && fc_topology_index(graph, &fault) == FC_OK;
 }
 
-/* Overlay statistics from the graph library. */
+/* Adds the overlay's graph statistics to the summary. Paths are measured from at most SOURCES
+ * nodes. */
 static void describe_overlay(struct fc_run *run, struct fc_summary *summary)
 {
     enum { NODES_MAX = 20000, SOURCES = 200 };
@@ -128,6 +135,7 @@ static void add_expectation(struct fc_summary *summary, const char *name, const 
     expectation->met = at_least ? value >= limit : value <= limit;
 }
 
+/* Adds an upper limit on a ratio, if the scenario sets one. The limit is in millionths. */
 static void expect_at_most(struct fc_summary *summary, const char *name, uint32_t limit_ppm,
                            enum fc_measure measure)
 {
@@ -168,7 +176,8 @@ static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summ
     static const char *const about_faults[] = {"converge", "heal_bytes", "eclipsed", NULL};
     const struct fc_scenario *scenario = run->scenario;
     const bool joins = scenario->federation.start == FC_START_JOIN;
-    /* Bootstrap lists are worth the warning too, if no node ever joins with one. */
+    /* A node joins either through a `join` fault, or because the initial nodes join one by one.
+     * With neither, bootstrap lists go unused, which also deserves the warning. */
     bool should_warn = scenario->bootstrap.peers != 0 && !joins;
     if (scenario->fault_count > 0)
         return;
@@ -206,6 +215,8 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     fc_text_fit(run->scenario->about, summary->about, sizeof summary->about);
     snprintf(summary->version, sizeof summary->version, "%s", FEDCAT_VERSION);
     snprintf(summary->commit, sizeof summary->commit, "%s", fc_build_commit());
+    /* Copy the first invariant that was violated, if any, with the nodes' names as the user knows
+     * them. */
     fc_names_copy(run, run->failure, summary->failure, sizeof summary->failure);
     if (run->config.command && strlen(run->config.command) < sizeof summary->command)
         fc_text_fit(run->config.command, summary->command, sizeof summary->command);
@@ -220,6 +231,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     uint64_t now_us = fc_run_now_us(run), from_us = run->scenario->measure_us;
     fc_underlay_summarize(run->underlay, now_us > from_us ? now_us - from_us : 0, summary);
     fc_run_modules_conclude(run, summary);
+    /* Growth compares the replicas' final size with their size halfway through the run. */
     if (run->fleet.world && run->rows_midway > 0) {
         summary->value[FC_MEASURE_ROWS] = fc_run_rows(run);
         summary->value[FC_MEASURE_ROWS_GROWTH] = summary->value[FC_MEASURE_ROWS] / run->rows_midway;

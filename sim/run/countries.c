@@ -1,5 +1,8 @@
-/* Scenarios that depend on countries: which countries need a site on the generated map, and
- * warnings about those that end up without a node or a hub. */
+/* Supports scenarios that depend on countries. It determines which countries need a site on the
+ * generated map of Europe, and warns about those that end up without a node or a hub.
+ *
+ * A placement says at which sites the nodes of a class go. It has a rule, such as "by country", and
+ * may have a selection of sites (`where`). */
 #include <stdio.h>
 #include <string.h>
 
@@ -29,19 +32,19 @@ static bool is_listed(const struct fc_pick *where, const char *code)
     return false;
 }
 
-/* Returns the placement of class `group`, with what it inherits. Group `class_count` stands for the
- * scenario's own `placement`. */
-static struct fc_place_spec place_of(const struct fc_scenario *scenario, uint32_t group)
+/* Returns a class's placement, completed with what it inherits from the scenario's default
+ * placement. The index `class_count` selects that default itself. */
+static struct fc_place_spec place_of(const struct fc_scenario *scenario, uint32_t class_index)
 {
     struct fc_place_spec place = scenario->placement.place;
-    if (group == scenario->class_count)
+    if (class_index == scenario->class_count)
         return place;
-    const struct fc_place_spec *own = &scenario->classes[group].place;
-    place.outside = own->outside;
-    if (own->rule != FC_PLACE_INHERITED)
-        place.rule = own->rule;
-    if (own->where.kind != FC_PICK_ALL)
-        place.where = own->where;
+    const struct fc_place_spec *class_place = &scenario->classes[class_index].place;
+    place.outside = class_place->outside;
+    if (class_place->rule != FC_PLACE_INHERITED)
+        place.rule = class_place->rule;
+    if (class_place->where.kind != FC_PICK_ALL)
+        place.where = class_place->where;
     return place;
 }
 
@@ -52,13 +55,14 @@ static bool covers_all_countries(const struct fc_place_spec *place)
     return place->rule == FC_PLACE_COUNTRY && (place->where.kind == FC_PICK_ALL || place->outside);
 }
 
-/* Returns the countries that need a site, as a bit mask over fc_europe_countries: those that a
- * placement lists, and, if one covers all countries, those that the topology names. */
+/* Returns the countries that need a site, as a bit mask over fc_europe_countries. A country needs
+ * one if a placement lists it. If a placement covers all countries, so does every country in
+ * topology.countries. */
 uint64_t fc_countries_required(const struct fc_scenario *scenario)
 {
     uint64_t required = 0;
-    for (uint32_t group = 0; group <= scenario->class_count; group++) {
-        const struct fc_place_spec place = place_of(scenario, group);
+    for (uint32_t class_index = 0; class_index <= scenario->class_count; class_index++) {
+        const struct fc_place_spec place = place_of(scenario, class_index);
         for (int i = 0; i < FC_EUROPE_COUNTRIES; i++) {
             const char *code = fc_europe_countries[i].code;
             const bool is_named = strstr(scenario->topology.countries, code) != NULL;
@@ -77,17 +81,18 @@ static bool has_site(const struct fc_topology *topology, const char *code)
     return false;
 }
 
+/* Warns if nodes are to be placed in every country, but the generated map has no site in some. */
 void fc_countries_warn_of_missing(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
     const char *named = scenario->topology.countries;
     struct country_list missing = {0};
-    bool wanted = false;
-    for (uint32_t group = 0; group <= scenario->class_count; group++) {
-        const struct fc_place_spec place = place_of(scenario, group);
-        wanted = wanted || covers_all_countries(&place);
+    bool wants_all_countries = false;
+    for (uint32_t class_index = 0; class_index <= scenario->class_count; class_index++) {
+        const struct fc_place_spec place = place_of(scenario, class_index);
+        wants_all_countries = wants_all_countries || covers_all_countries(&place);
     }
-    if (!wanted || scenario->topology_file || run->topology.region_count == 0)
+    if (!wants_all_countries || scenario->topology_file || run->topology.region_count == 0)
         return;
 
     for (int i = 0; i < FC_EUROPE_COUNTRIES; i++) {
@@ -102,10 +107,12 @@ void fc_countries_warn_of_missing(struct fc_run *run)
                      : "name the countries that you want in topology.countries, such as EU");
 }
 
+/* With `hubs_by: country`, a node stays connected to the hubs in its own country. Warns about nodes
+ * that find none, or more than a node can be configured with. */
 void fc_countries_warn_of_hubs(struct fc_run *run)
 {
     struct country_list without = {0};
-    uint32_t hubs[FC_VIEW_NAMED_MAX], unserved = 0, overfull = 0;
+    uint32_t hubs[FC_VIEW_NAMED_MAX], unserved = 0, too_many_hubs = 0;
     for (uint32_t node = 0; node < run->fleet.nodes; node++) {
         if (fc_classes_spec(&run->classes, node)->hubs_by != FC_HUBS_BY_COUNTRY)
             continue;
@@ -114,7 +121,7 @@ void fc_countries_warn_of_hubs(struct fc_run *run)
             unserved++;
             list_add(&without, fc_fleet_country(&run->fleet, node));
         } else if (count > FC_VIEW_NAMED_MAX) {
-            overfull++;
+            too_many_hubs++;
         }
     }
 
@@ -122,7 +129,7 @@ void fc_countries_warn_of_hubs(struct fc_run *run)
             "%u nodes with hubs_by: country name no hub, because there is none in %s; give the "
             "hubs' class place: country and each: 1, on a topology with countries",
             unserved, without.count > 0 ? without.text : "their country, or they have no country");
-    fc_warn(&run->warnings, "named-hub-limit", overfull,
+    fc_warn(&run->warnings, "named-hub-limit", too_many_hubs,
             "a country has more than the %d hubs that a node can name, so its nodes name only the "
             "first of them",
             FC_VIEW_NAMED_MAX);
