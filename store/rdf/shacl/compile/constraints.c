@@ -115,9 +115,9 @@ static bool read_pattern(const struct draft *draft)
         draft->operands->regex = shapes->regex_count++;
     } else if (err == FC_E_NOMEM) {
         reader->failed = true;
-        /* Only a shape's first problem is recorded. */
     } else if (reader->problem.len == 0) {
-        /* Start the message with "sh:pattern ", and complete it here. */
+        /* This is the shape's first problem, the only one that is recorded. Start the message with
+         * "sh:pattern ", and complete it here. */
         fc_shacl_reader_reject(reader, draft->keyword, "", FC_RDF_NONE);
         fc_shacl_term_put(&reader->problem, &pattern);
         fc_buf_text(&reader->problem, " is not a valid regular expression: ");
