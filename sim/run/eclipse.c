@@ -26,9 +26,11 @@ bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node)
     if (!newcomer->exposed || newcomer->informed)
         return false;
 
+    /* Check whether the newcomer has learned of the honest nodes by now, and remember it if so. A
+     * full node has if its ledger has the founder, node 0, which is always honest. */
     if (run->fleet.light) {
         newcomer->informed = fc_light_knowledge(run->fleet.light, node) & FC_KNOWS_REGISTRY;
-    } else if (fc_fleet_is_up(&run->fleet, node)) { /* node 0 is honest, and in every registry */
+    } else if (fc_fleet_is_up(&run->fleet, node)) {
         const struct fc_ledger *ledger =
             fc_replica_ledger(fc_world_replica(run->fleet.world, node));
         struct fc_hash id = fc_world_participant(run->fleet.world, 0);
@@ -37,7 +39,9 @@ bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node)
     return !newcomer->informed;
 }
 
-/* Breadth-first search over honest links, from the nodes that are not newcomers. */
+/* Sets `reached` for each node to which a path of honest nodes leads from an established honest
+ * node. This is a breadth-first search. `queue` and `peers` are scratch arrays with an element for
+ * each node. */
 static void find_reached(const struct fc_run *run, uint32_t *queue, uint32_t *peers, bool *reached)
 {
     uint32_t total = fc_fleet_count(&run->fleet), count = 0;
@@ -86,15 +90,18 @@ bool fc_eclipse_find_captured(struct fc_run *run)
     return captured != 0;
 }
 
-/* Newcomers that are cut off together do not free each other with their own heads. */
+/* Whether a feed's heads count as honest. Its host, the node that publishes it, must be honest and
+ * not cut off. Otherwise newcomers that are cut off together would free each other with their own
+ * heads. */
 static bool is_honest_feed(struct fc_run *run, uint32_t feed)
 {
     uint32_t host = fc_fleet_host(&run->fleet, feed);
     return feed < run->fleet.feeds && run->honest[host] && !fc_eclipse_is_cut_off(run, host);
 }
 
-/* Records the current version of each honest feed, which the newcomer has to reach. A seeded feed
- * is at version 1.1 before it publishes. */
+/* Records the current version of each honest feed, which the newcomer has to reach. Its own feeds
+ * and those of revoked participants (`left`) are skipped. In a seeded start, a feed that has not
+ * published during the run is at version 1.1. */
 static void list_wanted_heads(struct fc_run *run, uint32_t node, struct fc_newcomer *newcomer)
 {
     bool seeded = run->scenario->federation.start == FC_START_SEEDED;
@@ -144,6 +151,9 @@ static void record_publication(struct fc_bootstrap_run *state, uint32_t node, ui
     }
 }
 
+/* Handles a head of an honest feed at newcomer `index`. The head counts only if it has at least the
+ * wanted version. A feed whose wanted version is 0 is not waited for, but any of its heads counts
+ * as a first head. */
 static void on_full_node_accepted(struct fc_run *run, uint32_t index, uint32_t feed,
                                   fc_version version)
 {
@@ -167,11 +177,11 @@ void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_ve
     struct fc_bootstrap_run *state = run->bootstrap;
     if (!state || !is_honest_feed(run, feed))
         return;
-    bool own = fc_fleet_host(&run->fleet, feed) == node;
-    if (own)
+    bool is_own_feed = fc_fleet_host(&run->fleet, feed) == node;
+    if (is_own_feed)
         record_publication(state, node, fc_run_now_us(run));
     bool is_newcomer = state->newcomer_of[node] != FC_NUMBERS_NONE;
-    if (own && is_newcomer)
+    if (is_own_feed && is_newcomer)
         return; /* its own head does not count */
     if (run->fleet.light)
         fc_light_learn(run->fleet.light, node, FC_KNOWS_HEAD);
@@ -181,15 +191,18 @@ void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_ve
 
 /* -- verdicts --------------------------------------------------------------------------------- */
 
+/* Whether a newcomer got a verdict, or why not. */
 enum reason { JUDGED, NO_HEAD, TOO_SHORT, WENT_DOWN, REASONS };
 
-/* A newcomer is judged only if its whole period was observed, even if it got a head early: counting
- * the early successes alone would bias the share. */
+/* Decides whether a newcomer was eclipsed, and sets `*due_us` to the end of the period in which it
+ * had to get an honest head. A newcomer is judged only if its whole period was observed, even if it
+ * got a head early: counting the early successes alone would bias the share. */
 static enum reason set_verdict(struct fc_run *run, uint32_t index, uint64_t *due_us)
 {
     const struct fc_bootstrap_run *state = run->bootstrap;
     struct fc_eclipse_row *row = &state->rows[index];
-    /* The period starts once the newcomer has joined and another node has an honest head. */
+    /* The period starts once the newcomer has joined and another node has an honest head. For the
+     * node that published first, that is when a second one published. */
     uint64_t heads_us = state->first_heads_us[row->node == state->first_publisher ? 1 : 0];
     if (heads_us == FC_ECLIPSE_NEVER)
         return NO_HEAD;

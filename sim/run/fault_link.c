@@ -1,6 +1,11 @@
-/* Faults of the links between nodes. sim/scenario/faults.h describes each of them. */
+/* Injected faults of the links between nodes. sim/scenario/faults.h describes each of them.
+ *
+ * A fault's function is called with FC_PHASE_BEGIN, and, if the fault lasts, again with
+ * FC_PHASE_END. `fault->nodes` lists the nodes that it affects. */
 #include "sim/run/priv.h"
 
+/* Splits the nodes into groups that cannot reach each other: into `parts` random groups, or else
+ * into the selected nodes and the rest. */
 void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     struct fc_network *network = fc_fleet_network(&run->fleet);
@@ -33,6 +38,7 @@ void fc_fault_isolate(struct fc_run *run, struct fc_active_fault *fault, enum fc
         fc_network_isolate(fc_fleet_network(&run->fleet), fault->nodes[i], phase == FC_PHASE_BEGIN);
 }
 
+/* Resets all links of the nodes, once. */
 void fc_fault_cut(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
@@ -40,6 +46,7 @@ void fc_fault_cut(struct fc_run *run, struct fc_active_fault *fault, enum fc_pha
         fc_network_cut_all(fc_fleet_network(&run->fleet), fault->nodes[i]);
 }
 
+/* Multiplies the nodes' latencies by a factor, which is given in thousandths. */
 void fc_fault_slow(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     uint32_t factor_milli = phase == FC_PHASE_BEGIN ? fault->spec.factor_milli : 1000;

@@ -13,8 +13,8 @@
 
 enum { ADMISSION_POLL_US = 1000000 }; /* how often an operator checks whether it was admitted */
 
-/* Draws a running, honest member that is not cut off. Returns FC_WORLD_NONE if 64 draws find
- * none. */
+/* Draws a running, honest member that no eclipse attack has cut off. Returns FC_WORLD_NONE if 64
+ * draws find none. */
 static uint32_t pick_honest_node(struct fc_run *run)
 {
     for (uint32_t i = 0; i < 64; i++) {
@@ -26,6 +26,8 @@ static uint32_t pick_honest_node(struct fc_run *run)
     return FC_WORLD_NONE;
 }
 
+/* Whether governors can submit records through this node: it is up, has disk space, and knows their
+ * charter. */
 static bool may_govern(const struct fc_run *run, uint32_t node)
 {
     return node != FC_WORLD_NONE && fc_world_can_govern(run->fleet.world, node);
@@ -42,6 +44,7 @@ static void register_newcomer(struct fc_run *run, const struct fc_active_fault *
     fc_run_record_class(run, node);
 }
 
+/* Adds a light node, which has no replica and needs no certificate. */
 static void join_light(struct fc_run *run, const struct fc_active_fault *fault)
 {
     char name[FC_WORLD_NAME_MAX];
@@ -51,6 +54,7 @@ static void join_light(struct fc_run *run, const struct fc_active_fault *fault)
     fc_run_start(run, node);
 }
 
+/* Adds a full node and its operator, whom the governors admit. */
 static void join_full(struct fc_run *run, const struct fc_active_fault *fault)
 {
     char name[FC_WORLD_NAME_MAX];
@@ -67,6 +71,7 @@ static void join_full(struct fc_run *run, const struct fc_active_fault *fault)
 
     fc_world_start(run->fleet.world, node);
     fc_world_admit(run->fleet.world, node, via);
+    /* Give the new certificate to the peers on the node's bootstrap list too. */
     if (run->bootstrap)
         fc_world_introduce(run->fleet.world, node, via);
 }
@@ -158,7 +163,8 @@ void fc_fault_remove(struct fc_run *run, struct fc_active_fault *fault, enum fc_
     apply_to_owners(run, fault, remove_feed, true);
 }
 
-/* Later joiners leave permanently. The initial nodes and the hosted participants stay. */
+/* Removes the earliest of the participants that joined during the run, and stops their nodes for
+ * good. The initial nodes and the hosted participants stay. */
 void fc_fault_leave(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     struct fc_world *world = run->fleet.world;
@@ -187,7 +193,7 @@ static void admit(struct fc_run *run, uint32_t owner, uint32_t via)
 static void open_incarnations(struct fc_run *run, const struct fc_active_fault *fault,
                               enum fc_phase phase)
 {
-    bool done = phase == FC_PHASE_NEXT;
+    bool done = phase == FC_PHASE_NEXT; /* at FC_PHASE_BEGIN, only schedule the first poll */
     for (uint32_t i = 0; done && i < fault->count; i++)
         done = fc_world_open_incarnation(run->fleet.world, fault->nodes[i]);
     if (!done)
@@ -229,7 +235,8 @@ void fc_fault_takedown(struct fc_run *run, struct fc_active_fault *fault, enum f
     apply_to_owners(run, fault, take_down, true);
 }
 
-/* Each half of the federation may receive a different charter first. */
+/* The governors sign two rival charters with the same predecessor, and submit them through
+ * different nodes. When the fault ends, all operators pin (choose) the same one. */
 void fc_fault_rivals(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)fault;
@@ -243,7 +250,8 @@ void fc_fault_rivals(struct fc_run *run, struct fc_active_fault *fault, enum fc_
         fc_world_rotate_twice(run->fleet.world, via, other);
 }
 
-/* Like the command: a new certificate, then immediately the head that opens its incarnation. */
+/* Replaces the owner's feed key by means of its recovery key, as the real command does. It submits
+ * the new certificate, and then an empty delta, whose head opens the new incarnation. */
 static void recover(struct fc_run *run, uint32_t owner, uint32_t via)
 {
     struct fc_world *world = run->fleet.world;
@@ -262,6 +270,7 @@ void fc_fault_recover(struct fc_run *run, struct fc_active_fault *fault, enum fc
     open_incarnations(run, fault, phase);
 }
 
+/* The governors sign the next charter. */
 void fc_fault_rotate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     uint32_t via = FC_WORLD_NONE;
@@ -273,6 +282,8 @@ void fc_fault_rotate(struct fc_run *run, struct fc_active_fault *fault, enum fc_
         fc_world_rotate(run->fleet.world, via);
 }
 
+/* A stranger submits a carry list (the records that stay in force under a new charter) to which no
+ * charter commits. */
 void fc_fault_stray_list(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     const uint32_t via = pick_honest_node(run);
@@ -287,12 +298,16 @@ static void exhaust_numbers(struct fc_run *run, uint32_t owner, uint32_t via)
     fc_world_exhaust_numbers(run->fleet.world, owner, via);
 }
 
+/* Retired governors certify each owner with the highest possible sequence numbers, in an attempt to
+ * leave none for its future certificates. */
 void fc_fault_retired_key(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
     apply_to_owners(run, fault, exhaust_numbers, true);
 }
 
+/* Retired governors sign a rival of the charter that replaced them. The fault ends like
+ * `rivals`. */
 void fc_fault_late_rival(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (phase == FC_PHASE_END) {
@@ -304,6 +319,8 @@ void fc_fault_late_rival(struct fc_run *run, struct fc_active_fault *fault, enum
         fc_world_late_rival(run->fleet.world, via);
 }
 
+/* The governors certify a feed key of their own choice for the owner, who then takes the feed back
+ * with its recovery key. */
 static void impose_key(struct fc_run *run, uint32_t owner, uint32_t via)
 {
     fc_world_impose_key(run->fleet.world, owner, via);
@@ -322,6 +339,7 @@ static void claim_node(struct fc_run *run, uint32_t owner, uint32_t via)
     fc_world_claim_node(run->fleet.world, owner, via);
 }
 
+/* Another member claims the key of each owner's node as its own. */
 void fc_fault_claim_node(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;

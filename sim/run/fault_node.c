@@ -1,6 +1,9 @@
 /* Starting and stopping nodes, and the faults of single nodes: crashes, restarts, freezes, full
- * disks, clock skew and churn from a trace file. `run->faulty` counts the faults that keep each
- * node down. */
+ * disks, clock skew and churn from a trace file.
+ *
+ * A fault's function is called with FC_PHASE_BEGIN, with FC_PHASE_NEXT at any time that it has
+ * asked for through fc_fault_go_on, and with FC_PHASE_END when its duration (`for_us`) is over.
+ * Faults may overlap, so `run->faulty` counts those that keep each node down. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,6 +21,7 @@ void fc_run_start(struct fc_run *run, uint32_t node)
 {
     if (fc_fleet_is_up(&run->fleet, node) || run->faulty[node] != 0)
         return;
+    /* A node that is not a member yet must wait until some node is up that can admit it. */
     if (!fc_fleet_can_start(&run->fleet, node)) {
         fc_run_alarm(run, fc_run_now_us(run) + START_RETRY_US, FC_ACTION_START, node);
         return;
@@ -98,6 +102,8 @@ static uint64_t last_start_us(const struct fc_fault_spec *spec, uint64_t run_us)
 uint64_t fc_fault_due_us(const struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
+    /* `due_us` is when a correct clock reaches the latest date that any fast clock signed.
+     * `ahead_us` and `behind_us` are the largest skews that are never undone. */
     uint64_t ahead_us = 0, behind_us = 0, due_us = 0;
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct fc_fault_spec *spec = &scenario->faults[i];
@@ -198,14 +204,17 @@ void fc_fault_trace(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
         end_trace(run, fault);
         return;
     }
+    /* A trace without a duration simply stops at its last row. Clearing `begun` marks it as a fault
+     * that needs no undoing when the run ends. */
     if (fault->spec.for_us == 0)
-        fault->begun = false; /* it ends with its file, regardless of the run */
+        fault->begun = false;
     while (fault->row_next < fault->row_count) {
         const struct fc_churn_row *row = &fault->rows[fault->row_next];
         if (start_us + row->at_us > fc_run_now_us(run)) {
             fc_fault_go_on(run, fault, start_us + row->at_us);
             return;
         }
+        /* A "down" row is ignored if some fault keeps the node down already. */
         if (row->up) {
             fault->keeps_down[row->node] = false;
             fc_run_bring_back(run, row->node);

@@ -1,4 +1,12 @@
-/* Faults of the physical network: sites and edges go down, and routes are recomputed. */
+/* Faults of the underlay, the physical network of sites and edges on which the nodes are placed. In
+ * an outage, sites or edges go down, and routes are recomputed.
+ *
+ * A struct fc_pick is a scenario's selection of what a fault affects: a share or a count to draw at
+ * random, a class of nodes, or a list of nodes, sites, edges or countries. The choose_ functions
+ * turn it into an array of flags. Note that a topology's `node_count` counts sites, not simulated
+ * nodes.
+ *
+ * fc_underlay_refuse writes an error message to `why`, and returns FC_E_ARG. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,6 +14,8 @@
 
 /* -- selection -------------------------------------------------------------------------------- */
 
+/* Whether sites or edges are to be drawn at random. With a class, a share or count refers to that
+ * class's nodes instead. */
 static bool is_at_random(const struct fc_pick *pick)
 {
     return (pick->kind == FC_PICK_SHARE || pick->kind == FC_PICK_COUNT) && !pick->class_name[0];
@@ -46,7 +56,7 @@ static enum fc_err choose_named_edges(struct fc_run *run, const struct fc_pick *
                                       struct fc_topology_fault *why)
 {
     for (size_t i = 0; i < pick->count; i++) {
-        char *const *names = &pick->names[2 * i];
+        char *const *names = &pick->names[2 * i]; /* the two ends of edge i */
         uint32_t a, b;
         if (fc_sites_find(&run->sites, names[0], &a, why) != FC_OK ||
             fc_sites_find(&run->sites, names[1], &b, why) != FC_OK)
@@ -62,7 +72,9 @@ static enum fc_err choose_named_edges(struct fc_run *run, const struct fc_pick *
     return FC_OK;
 }
 
-/* Also flags the sites concerned: those selected, or else the ends of the edges. */
+/* Flags the edges that go down: those named, those drawn at random, or those that join the selected
+ * sites to the rest. Also flags the sites concerned, which are the selected ones, or else the ends
+ * of the edges. */
 static enum fc_err choose_edges(struct fc_run *run, const struct fc_pick *pick, bool *sites,
                                 bool *edges, struct fc_topology_fault *why)
 {
@@ -106,6 +118,7 @@ static uint32_t *list_flagged(const bool *flags, uint32_t total, uint32_t *count
     return list;
 }
 
+/* Stores the outage's sites or edges in the fault, and lists the nodes at the flagged sites. */
 static enum fc_err store_selection(const struct fc_run *run, struct fc_active_fault *fault,
                                    const bool *sites, const bool *edges)
 {
@@ -142,6 +155,8 @@ enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *f
     return err;
 }
 
+/* Checks that the selection of a fault, of any kind, matches something and names nothing
+ * unknown. */
 enum fc_err fc_fault_check_selection(struct fc_run *run, const struct fc_active_fault *fault,
                                      struct fc_topology_fault *why)
 {
@@ -157,6 +172,8 @@ enum fc_err fc_fault_check_selection(struct fc_run *run, const struct fc_active_
                                         "other sites");
     }
 
+    /* Other faults select nodes. fc_run_pick_fault returns a message if a selection by country is
+     * wrong. */
     if (pick->kind != FC_PICK_SITES)
         return fc_run_pick_fault(run, pick, fault->count, why) ? FC_E_ARG : FC_OK;
     for (uint32_t i = 0; i < pick->count; i++)
@@ -224,7 +241,9 @@ static void flag_separated(struct fc_run *run, const struct fc_active_fault *fau
 {
     const struct fc_topology *topology = &run->topology;
     const struct fc_pick *pick = &fault->spec.pick;
-    bool regions[26 * 26] = {0}; /* by country; there are no more two-letter codes */
+    /* Flags for the selected countries, which a topology calls regions. There cannot be more of
+     * them than two-letter codes. */
+    bool regions[26 * 26] = {0};
     for (uint32_t i = 0; i < fault->count; i++) {
         uint32_t site = run->site_of[fault->nodes[i]];
         sites[site] = true;
@@ -256,8 +275,9 @@ void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *
     static const char code[] = "transit";
     const struct fc_site *sites = run->topology.sites;
     struct fc_transit transit;
-    /* A complete graph (`whole`) has no transit. Repetitions and random faults, which are numbered
-     * after the scenario's own, are not checked, because a check walks every route. */
+    /* A complete graph (`whole`) has no transit. Partitions into random `parts` are not checked.
+     * Neither are repetitions and random faults, which are numbered after the scenario's own,
+     * because a check walks every route. */
     if (run->topology.whole || fault->index >= run->scenario->fault_count ||
         fault->spec.parts > 1 || fc_warnings_find(&run->warnings, code))
         return;

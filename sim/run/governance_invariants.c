@@ -4,12 +4,13 @@
 #include "store/core/ledger/imposed.h"
 #include "store/core/ledger/numbers.h"
 
+/* Checks one certificate of the ledger. Returns the violation, or NULL. */
 static const char *check_certificate(const struct fc_world *world, const struct fc_ledger *ledger,
                                      const struct fc_held *held)
 {
     bool disputed;
     /* Retired governors must not be able to exhaust `g`, the number that orders a participant's
-     * certificates. */
+     * certificates. This is only checked if the node has a charter, and no rival disputes it. */
     if (fc_ledger_charter(ledger, &disputed) && !disputed &&
         fc_ledger_last_g(ledger, &held->certificate.participant) == FC_NUMBER_MAX)
         return "lets a retired key use up the numbers";

@@ -1,4 +1,9 @@
-/* What must hold in every honest node's ledger, whatever strangers and governors have signed. */
+/* Checks what must hold in every honest node's ledger, whatever strangers and governors have
+ * signed:
+ * - Retired governors cannot use up the sequence numbers of a participant's certificates.
+ * - The ledger marks exactly those feed keys that governors have imposed on a participant.
+ * - The ledger keeps a carry list (the records that stay in force under a new charter) only if a
+ *   charter commits to it. */
 #ifndef FC_SIM_RUN_GOVERNANCE_INVARIANTS_H
 #define FC_SIM_RUN_GOVERNANCE_INVARIANTS_H
 

@@ -1,7 +1,9 @@
-/* Byzantine behaviours of light nodes. */
+/* Dishonest behaviours of light nodes, the simulated nodes that model only the broadcast. The two
+ * public functions are callbacks of sim/light, whose `ctx` is the run. */
 #include "sim/light/light_join.h"
 #include "sim/run/bootstrap.h"
 
+/* Whether the node is dishonest in this way, and has already begun to be. */
 static bool is_behaving(const struct fc_run *run, uint32_t node, enum fc_dishonesty kind)
 {
     return fc_lies_now(run, node) && run->liars[node].kind == kind;
@@ -25,7 +27,9 @@ bool fc_lie_light_tamper(void *ctx, struct fc_light_sending *message)
     return true;
 }
 
-/* Returns the part of its knowledge (enum fc_light_knowledge) that `from` reveals to a newcomer. */
+/* Returns the part of its knowledge (enum fc_light_knowledge) that `from` reveals to a newcomer. An
+ * eclipse attacker shows its victim only the other attackers. A stale node shows no current head,
+ * and a withholding node shows nothing. */
 unsigned fc_lie_light_reveals(void *ctx, uint32_t from, uint32_t to, unsigned knowledge)
 {
     const struct fc_run *run = ctx;

@@ -39,6 +39,7 @@ static const struct {
      "bytes in one step; the other deltas arrive late, by catch-up"},
 };
 
+/* Called by a node that has reached the limit with this code. `value` is the limit. */
 void fc_run_limit(void *ctx, const char *code, uint64_t value)
 {
     struct fc_run *run = ctx;
@@ -65,6 +66,7 @@ void fc_run_network_limits(struct fc_run *run)
             FC_NETWORK_RESENDS_MAX);
 }
 
+/* Explains why a run measured no deliveries, unless it failed or was stopped early. */
 void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary)
 {
     const char *why = NULL;

@@ -1,4 +1,5 @@
-/* The protocol modules of a run: loading them, and their counters, limits and failures. */
+/* The protocol modules (plug-in broadcast protocols) of a run: loading them, and reporting their
+ * counters, limits and failures. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +13,8 @@ static uint64_t now_us(void *ctx)
     return fc_run_now_us(run);
 }
 
-/* Each distinct text has a code of its own: module-limit, module-limit-2, and so on. */
+/* Turns a limit that a module reports into a warning. Warnings keep only one text for each code, so
+ * each distinct text gets a code of its own: module-limit, module-limit-2, and so on. */
 static void on_limit(void *ctx, const char *module, const char *text)
 {
     struct fc_run *run = ctx;
@@ -64,11 +66,11 @@ enum fc_err fc_run_modules_begin(struct fc_run *run)
         return FC_E_NOMEM;
     for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
         struct fc_module module;
-        struct fc_scenario_clash clash;
+        struct fc_scenario_clash problem;
         if (!fc_scenario_uses_module(scenario, name))
             continue;
-        if (fc_scenario_load_module(scenario, name, &module, &clash) != FC_OK)
-            return fc_error_set(run->error, FC_E_ARG, "%s %s", clash.key, clash.text);
+        if (fc_scenario_load_module(scenario, name, &module, &problem) != FC_OK)
+            return fc_error_set(run->error, FC_E_ARG, "%s %s", problem.key, problem.text);
         fc_module_host_init(&modules->hosts[modules->count++], &module, &config);
     }
     warn_about_stale_modules(run);

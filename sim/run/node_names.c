@@ -34,6 +34,7 @@ static bool replace_names(const struct fc_run *run, const char *text, struct fc_
     bool mentions = false;
     for (const char *at = text; *at;) {
         uint32_t node = 0;
+        /* A name after ":", "/" or "-" is part of a key or an address. */
         bool at_word_start = at == text || !(is_word_char(at[-1]) || strchr(":/-", at[-1]));
         size_t len = at_word_start ? parse_internal_name(at, &node) : 0;
         if (len == 0) {
@@ -87,7 +88,9 @@ void fc_names_number_sites(struct fc_topology *topology)
  * FC_RESULTS_NONE if there is none. */
 static uint32_t find_node(const struct fc_run *run, const char *name)
 {
-    uint32_t initial = run->fleet.nodes > run->fleet.feeds ? run->fleet.nodes : run->fleet.feeds;
+    /* Nodes that join later are numbered after both the initial nodes and the feeds. */
+    uint32_t first_joiner =
+        run->fleet.nodes > run->fleet.feeds ? run->fleet.nodes : run->fleet.feeds;
     uint32_t node = FC_RESULTS_NONE;
     char internal[16];
     for (uint32_t i = 0; i < run->total; i++)
@@ -100,11 +103,12 @@ static uint32_t find_node(const struct fc_run *run, const char *name)
 
     /* A prefix, if given, must be the right one for this node. */
     bool has_prefix = name[0] == 'n', says_newcomer = strncmp(name, "new", 3) == 0;
-    if (has_prefix && says_newcomer != (node >= initial))
+    if (has_prefix && says_newcomer != (node >= first_joiner))
         return FC_RESULTS_NONE;
     return node;
 }
 
+/* Resolves the option --node, which limits the trace to one node. */
 enum fc_err fc_names_select(struct fc_run *run)
 {
     if (!run->config.node)
