@@ -1,5 +1,13 @@
-/* Places the nodes of a run at the sites of its topology. Each class with placement keys of its own
- * is one group; all other nodes are one more. */
+/* Places the nodes of a run at the sites of its topology. Note that a topology's `node_count`
+ * counts sites, not simulated nodes.
+ *
+ * A scenario says how with a struct fc_place_spec. That has a rule, an optional selection of sites
+ * (`where`), and optionally a number of nodes for `each` site or country. In the last case, the
+ * number of nodes depends on the topology, and is computed here first.
+ *
+ * Nodes are placed in groups. A class of nodes that has placement settings of its own is one group,
+ * with the class's index as its number. All other nodes form the group FC_CLASS_NONE, and follow
+ * the scenario's default placement. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,15 +16,15 @@
 #include "sim/run/priv.h"
 #include "sim/underlay/sites.h"
 
-/* Returns a random generator for one group, so that placement does not change the run's other
- * choices. The group goes into the first 16 bytes of the seed, because the first number drawn
- * depends on those alone. */
-static struct fc_rng group_rng(const struct fc_run *run, uint32_t group)
+/* Returns the generator for one numbered stream of random numbers. It is separate from the run's,
+ * so that placement does not change the run's other choices. The stream's number goes into the
+ * first 16 bytes of the seed, because the first number drawn depends on those alone. */
+static struct fc_rng placement_rng(const struct fc_run *run, uint32_t stream)
 {
     uint8_t seed[32] = {'s', 'i', 't', 'e'};
     struct fc_rng rng;
     fc_put_be64(seed + 8, run->scenario->seed);
-    fc_put_be32(seed + 4, group);
+    fc_put_be32(seed + 4, stream);
     fc_rng_init(&rng, seed);
     return rng;
 }
@@ -35,7 +43,7 @@ static uint32_t group_of(const struct fc_run *run, uint32_t node)
     return has_own_place(run->scenario, class) ? class : FC_CLASS_NONE;
 }
 
-/* `group` is a class, or FC_CLASS_NONE for the nodes that follow the scenario's `placement`. The
+/* Lists the sites that a group may use. A class's own settings override the default placement. The
  * caller finishes the placement, even on failure. */
 static enum fc_err init_group_placement(struct fc_run *run, uint32_t group,
                                         struct fc_placement *placement)
@@ -44,18 +52,18 @@ static enum fc_err init_group_placement(struct fc_run *run, uint32_t group,
     struct fc_place_spec spec = scenario->placement.place;
     struct fc_topology_fault fault = {.text = "out of memory"};
     if (group != FC_CLASS_NONE) {
-        const struct fc_place_spec *own = &scenario->classes[group].place;
-        if (own->rule != FC_PLACE_INHERITED)
-            spec.rule = own->rule;
-        spec.outside = own->outside;
-        if (own->where.kind != FC_PICK_ALL)
-            spec.where = own->where;
+        const struct fc_place_spec *class_place = &scenario->classes[group].place;
+        if (class_place->rule != FC_PLACE_INHERITED)
+            spec.rule = class_place->rule;
+        spec.outside = class_place->outside;
+        if (class_place->where.kind != FC_PICK_ALL)
+            spec.where = class_place->where;
     }
 
     /* A class that inherits a random selection of sites must draw the same one. */
     bool own_sites =
         group != FC_CLASS_NONE && scenario->classes[group].place.where.kind != FC_PICK_ALL;
-    struct fc_rng rng = group_rng(run, own_sites ? group : FC_CLASS_NONE);
+    struct fc_rng rng = placement_rng(run, own_sites ? group : FC_CLASS_NONE);
     enum fc_err err =
         fc_placement_init(placement, &run->sites, &spec, run->usable_sites, &rng, &fault);
     if (err != FC_OK)
@@ -67,6 +75,8 @@ static enum fc_err init_group_placement(struct fc_run *run, uint32_t group,
 
 /* -- the number of nodes ---------------------------------------------------------------------- */
 
+/* Marks only the sites in the topology's largest connected component as usable. fc_routes_part
+ * returns the number of a site's component. */
 static enum fc_err restrict_to_largest_component(struct fc_run *run)
 {
     uint32_t count = run->topology.node_count, largest = 0;
@@ -106,8 +116,11 @@ static enum fc_err count_group(struct fc_run *run, uint32_t group, uint32_t each
     return err;
 }
 
-/* Replaces `each` in classes by a count, in the run's `own` copy of the scenario. Sets `*sum` to
- * the nodes of all classes if that determines the size of the federation, and otherwise to 0. */
+/* Replaces `each` in classes by a count. This changes `run->own`, the run's writable copy of the
+ * scenario.
+ *
+ * The classes determine the size of the federation if at least one uses `each`, and all have a
+ * fixed size. `*sum` is then their total, and otherwise 0. */
 static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
 {
     bool any_has_each = false, all_counted = true;
@@ -135,6 +148,8 @@ static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
     return FC_OK;
 }
 
+/* Determines the numbers of nodes that depend on the topology, and validates the scenario with
+ * them. */
 enum fc_err fc_run_count_nodes(struct fc_run *run)
 {
     struct fc_scenario *scenario = &run->own;
@@ -167,7 +182,8 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
 static enum fc_err place_group(struct fc_run *run, uint32_t group)
 {
     struct fc_placement placement;
-    struct fc_rng rng = group_rng(run, ~group); /* another stream than the one that selects sites */
+    struct fc_rng rng =
+        placement_rng(run, ~group); /* another stream than the one that selects sites */
     uint32_t nodes = run->scenario->federation.nodes, count = 0, index = 0;
     for (uint32_t i = 0; i < nodes; i++)
         if (group_of(run, i) == group)
@@ -207,6 +223,8 @@ static enum fc_err check_connected(struct fc_run *run)
     return FC_OK;
 }
 
+/* Warns that this many nodes share a site with another, if the scenario gives no latency for that.
+ * A complete graph (`whole`) gets no warning. */
 static void warn_about_site_latency(struct fc_run *run, uint32_t nodes)
 {
     if (!run->topology.whole && run->scenario->placement.site_latency_us == 0)
@@ -223,6 +241,7 @@ static enum fc_err find_first_nodes(struct fc_run *run)
     run->first_at = malloc(run->topology.node_count * sizeof *run->first_at);
     if (!run->first_at)
         return FC_E_NOMEM;
+    /* FC_TOPOLOGY_NONE */
     memset(run->first_at, 0xff, run->topology.node_count * sizeof *run->first_at);
     for (uint32_t i = 0; i < run->scenario->federation.nodes; i++)
         if (run->first_at[run->site_of[i]] == FC_TOPOLOGY_NONE)
@@ -280,7 +299,7 @@ void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
 {
     uint32_t group = group_of(run, node), nodes = run->scenario->federation.nodes, group_size = 0;
     /* Each newcomer has a random stream of its own, numbered above those of the groups. */
-    struct fc_rng rng = group_rng(run, FC_CLASS_NONE + 1 + node);
+    struct fc_rng rng = placement_rng(run, FC_CLASS_NONE + 1 + node);
     for (uint32_t i = 0; i < nodes; i++)
         if (group_of(run, i) == group)
             group_size++;
@@ -308,6 +327,8 @@ void fc_run_name_node(struct fc_run *run, uint32_t node, char name[FC_RUN_NAME_S
     } while (fc_sites_lookup(&run->sites, name) != FC_TOPOLOGY_NONE);
 }
 
+/* Enters a node into the results, with its site and, if that is `placed` on the map, its
+ * coordinates. */
 void fc_run_describe_node(struct fc_run *run, uint32_t node, const char *name)
 {
     const struct fc_site *site = &run->topology.sites[run->site_of[node]];

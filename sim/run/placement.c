@@ -11,6 +11,7 @@ static uint32_t degree_of(const struct fc_topology *topology, uint32_t site)
     return degree;
 }
 
+/* A site's `region` is the index of its country. */
 static int by_country_and_degree(const void *a, const void *b, void *ctx)
 {
     const struct fc_topology *topology = ctx;
@@ -55,6 +56,7 @@ enum fc_err fc_placement_init(struct fc_placement *placement, struct fc_sites *s
     if (chosen && placement->sites)
         err = fc_sites_select(sites, &spec->where, rng, chosen, fault);
     for (uint32_t i = 0; err == FC_OK && i < topology->node_count; i++) {
+        /* `outside` inverts the selection. */
         bool selected = spec->outside ? !chosen[i] : chosen[i];
         if (!selected || (usable && !usable[i]))
             continue;

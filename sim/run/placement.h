@@ -1,4 +1,5 @@
-/* Placement: the site of each node of a group, by one of the rules in enum fc_place_rule. */
+/* Distributes a group of simulated nodes over the sites of a topology, by one of the rules in enum
+ * fc_place_rule: site by site, country by country, evenly spaced, or at random. */
 #ifndef FC_SIM_RUN_PLACEMENT_H
 #define FC_SIM_RUN_PLACEMENT_H
 
@@ -9,9 +10,13 @@ struct fc_placement {
     /* The sites that may be used, in the topology's order. With FC_PLACE_COUNTRY they are grouped
      * by country, and within a country those with the most edges come first. */
     uint32_t *sites, site_count;
-    uint32_t *first;     /* FC_PLACE_COUNTRY: where each country begins in `sites`, and the end */
-    uint32_t unit_count; /* countries with FC_PLACE_COUNTRY, otherwise sites; at least 1 */
-    uint32_t skipped;    /* selected sites that FC_PLACE_COUNTRY cannot use: they have no country */
+    /* Only for FC_PLACE_COUNTRY: the sites of country i start at sites[first[i]], and end before
+     * sites[first[i + 1]]. */
+    uint32_t *first;
+    /* The number of places over which the nodes are dealt in turn: countries with FC_PLACE_COUNTRY,
+     * and otherwise sites. It is at least 1. */
+    uint32_t unit_count;
+    uint32_t skipped; /* selected sites that FC_PLACE_COUNTRY cannot use: they have no country */
 };
 
 /* Lists the sites that `spec` allows. `usable` has a flag for each site, or is NULL for all.
