@@ -317,6 +317,8 @@ static void set_whole_number(struct fc_builder *builder, const char *name, const
 void fc_builder_set_graph_text(struct fc_builder *builder, const char *name, const char *text)
 {
     struct fc_latency *latency = &builder->out->latency;
+    /* "whole" marks a complete graph, whose edges are not listed. The next three attributes are the
+     * parameters of the latency model. The inflation is the ratio of fibre length to distance. */
     if (strcmp(name, "whole") == 0)
         builder->out->whole = strcmp(text, "1") == 0;
     else if (strcmp(name, "inflation_permille") == 0)

@@ -133,7 +133,7 @@ struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
     struct fc_span text = {0};
     size_t bom_len;
     reject_archive(builder, bytes);
-    /* fc_decode converts the other encodings of Unicode to UTF-8. */
+    /* fc_decode removes any byte order mark, and converts UTF-16 to UTF-8. */
     if (builder->err != FC_OK ||
         !fc_builder_check_alloc(builder, fc_decode(bytes, &scratch[0], &text) == FC_OK))
         return text;
