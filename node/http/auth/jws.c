@@ -13,7 +13,7 @@ struct fc_span fc_jws_text(const struct fc_json_view *object, const char *name)
     return value && value->kind == FC_JSON_TEXT ? value->text : fc_span_str("");
 }
 
-static struct fc_hash key_id(const struct fc_json_view *object)
+static struct fc_hash hash_key_id(const struct fc_json_view *object)
 {
     return fc_hash("fedcat.kid.1", fc_jws_text(object, "kid"));
 }
@@ -21,7 +21,7 @@ static struct fc_hash key_id(const struct fc_json_view *object)
 /* Adds a key to the set. An unusable key is skipped without an error. */
 static enum fc_err add_key(struct fc_jwks *set, const struct fc_json_view *jwk)
 {
-    struct fc_jwks_key key = {.id = key_id(jwk)};
+    struct fc_jwks_key key = {.id = hash_key_id(jwk)};
     enum fc_err err = fc_did_jwk_key(jwk, &key.key);
     if (err == FC_OK && set->count < FC_JWKS_KEYS_MAX) {
         set->keys[set->count++] = key;
@@ -72,6 +72,7 @@ static enum fc_err decode_parts(struct fc_span text, struct fc_jws *jws)
     return err;
 }
 
+/* Parses jws->parts[part], which must be a JSON object. */
 static enum fc_err read_object(struct fc_jws *jws, size_t part, const struct fc_json_view **out)
 {
     enum fc_err err =
@@ -99,6 +100,8 @@ enum fc_err fc_jws_parse(struct fc_span text, struct fc_jws *jws)
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_FORMAT;
 
+    /* An unsupported algorithm, or a name that is too long to copy, makes jws->alg 0. The header
+     * "crit" lists extensions that a verifier must understand, and this one supports none. */
     struct fc_span alg = fc_jws_text(jws->header, "alg");
     if (alg.len < sizeof alg_name)
         memcpy(alg_name, alg.data, alg.len);
@@ -117,12 +120,15 @@ void fc_jws_finish(struct fc_jws *jws)
 
 enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set)
 {
-    const struct fc_hash id = key_id(jws->header);
+    const struct fc_hash id = hash_key_id(jws->header);
     bool has_key_id = fc_jws_text(jws->header, "kid").len > 0;
     for (size_t i = 0; i < set->count; i++) {
         const struct fc_did_key *key = &set->keys[i].key;
+        /* A token that names its key is tried only with that key, and any other token with all
+         * keys. */
         if (has_key_id && !fc_hash_eq(&id, &set->keys[i].id))
             continue;
+        /* The provider may restrict a key to one algorithm. */
         if (key->algorithm[0] && fc_jose_alg(key->algorithm) != jws->alg)
             continue;
         if (fc_jose_verify(key->key, jws->alg, jws->signed_bytes, fc_buf_span(&jws->parts[2])) ==

@@ -22,10 +22,11 @@ struct fc_jwks { /* all zero is empty */
 FC_MUST_USE enum fc_err fc_jwks_read(struct fc_span text, struct fc_jwks *set);
 void fc_jwks_finish(struct fc_jwks *set);
 
+/* A parsed token. Nothing in it can be trusted until fc_jws_verify has succeeded. */
 struct fc_jws {
-    struct fc_arena arena;
-    struct fc_buf parts[3]; /* decoded: header, claims, signature */
-    struct fc_span signed_bytes;
+    struct fc_arena arena;       /* owns `header` and `claims` */
+    struct fc_buf parts[3];      /* decoded: header, claims, signature */
+    struct fc_span signed_bytes; /* "header.payload" in the token's text */
     const struct fc_json_view *header, *claims;
     enum fc_jose_alg alg;
 };
@@ -39,7 +40,8 @@ void fc_jws_finish(struct fc_jws *jws);
 /* Returns FC_E_SIGNATURE unless a key of the set signed the token. */
 FC_MUST_USE enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set);
 
-/* The string `name` of an object; empty if there is none. */
+/* Returns the member `name` of a JSON object. The result is empty if the member is absent or not a
+ * string, or if `object` is NULL. */
 struct fc_span fc_jws_text(const struct fc_json_view *object, const char *name);
 
 #endif

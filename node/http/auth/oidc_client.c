@@ -24,22 +24,25 @@ enum {
     USABLE_MS = 24 * 60 * 60 * 1000,
 };
 
+/* What discovery learns from the provider's metadata. */
 struct endpoints {
     char authorization[FC_FETCH_URL_BYTES], token[FC_FETCH_URL_BYTES], keys[FC_FETCH_URL_BYTES];
     char userinfo[FC_FETCH_URL_BYTES]; /* may be empty */
-    bool secret_in_body;
+    bool secret_in_body; /* send the client secret as a form field, not by HTTP Basic */
 };
 
 struct fc_oidc {
     const struct fc_config_oidc *config;
     const struct fc_log *log;
-    struct fc_buf secret; /* empty: a public client */
+    struct fc_buf secret; /* the client secret; empty if the client has none */
     atomic_bool stop;
     pthread_mutex_t fetching; /* guards a whole refresh; taken before `mutex` */
     pthread_mutex_t mutex;    /* guards the rest; never held during a request */
     struct endpoints endpoints;
     struct fc_jwks keys;
-    uint64_t fetched_ms, tried_ms; /* monotonic; 0: never */
+    /* The times, from mono_ms, of the last successful refresh and of the last attempt. 0 means
+     * never. */
+    uint64_t fetched_ms, tried_ms;
 };
 
 /* Reads the client secret, without the byte order mark and final newline that editors add. */
@@ -149,7 +152,8 @@ static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_requ
                                                     NULL, &response->json, NULL) == FC_OK;
     if (is_json && status == 200)
         return FC_OK;
-    /* This makes the provider's text safe to log. */
+    /* fc_caller_set_text replaces control characters, which makes the provider's text safe to
+     * log. */
     fc_caller_set_text(cause.text,
                        is_json ? fc_jws_text(response->json, "error") : fc_span_str("no JSON"));
     (void)snprintf(error, FC_OIDC_ERROR_BYTES, "%.140s: status %u, %.100s", request->url, status,
@@ -175,7 +179,8 @@ static bool read_endpoint(const struct fc_json_view *metadata, const char *name,
     return url[0] != 0;
 }
 
-/* client_secret_basic is the default (Discovery, section 3). */
+/* Whether the provider lists its authentication methods and HTTP Basic is not among them. Without a
+ * list, HTTP Basic is the default (Discovery, section 3). */
 static bool needs_secret_in_body(const struct fc_json_view *metadata)
 {
     const struct fc_json_view *methods =
@@ -247,9 +252,9 @@ static uint64_t mono_ms(void)
     return fc_clock_mono_us() / 1000 + 1;
 }
 
-static bool is_within(uint64_t since_ms, uint64_t span_ms)
+static bool is_younger_than(uint64_t since_ms, uint64_t max_age_ms)
 {
-    return since_ms > 0 && mono_ms() - since_ms < span_ms;
+    return since_ms > 0 && mono_ms() - since_ms < max_age_ms;
 }
 
 /* Fetches the metadata and keys, unless that was tried within `min_interval_ms`. A failure keeps
@@ -259,8 +264,10 @@ static void refresh(struct fc_oidc *oidc, uint64_t min_interval_ms)
     char error[FC_OIDC_ERROR_BYTES];
     struct endpoints endpoints;
     struct fc_jwks keys = {0};
-    pthread_mutex_lock(&oidc->fetching); /* tried_ms changes only under both mutexes */
-    if (!is_within(oidc->tried_ms, min_interval_ms)) {
+    /* tried_ms is written only while both mutexes are held, so `fetching` alone is enough to read
+     * it. */
+    pthread_mutex_lock(&oidc->fetching);
+    if (!is_younger_than(oidc->tried_ms, min_interval_ms)) {
         enum fc_err err = discover(oidc, &endpoints, error);
         if (err == FC_OK)
             err = fetch_keys(oidc, endpoints.keys, &keys, error);
@@ -289,7 +296,8 @@ void fc_oidc_refresh(void *oidc)
 bool fc_oidc_needs_refresh(struct fc_oidc *oidc)
 {
     pthread_mutex_lock(&oidc->mutex);
-    bool due = !is_within(oidc->fetched_ms, FRESH_MS) && !is_within(oidc->tried_ms, RETRY_MS);
+    bool due =
+        !is_younger_than(oidc->fetched_ms, FRESH_MS) && !is_younger_than(oidc->tried_ms, RETRY_MS);
     pthread_mutex_unlock(&oidc->mutex);
     return due;
 }
@@ -310,9 +318,9 @@ static enum fc_err verify_signature(struct fc_oidc *oidc, const struct fc_jws *j
 {
     pthread_mutex_lock(&oidc->mutex);
     enum fc_err err = FC_E_IO;
-    if (is_within(oidc->fetched_ms, USABLE_MS))
+    if (is_younger_than(oidc->fetched_ms, USABLE_MS))
         err = fc_jws_verify(jws, &oidc->keys);
-    if (err != FC_OK && !is_within(oidc->tried_ms, RETRY_MS))
+    if (err != FC_OK && !is_younger_than(oidc->tried_ms, RETRY_MS))
         err = FC_E_AGAIN;
     pthread_mutex_unlock(&oidc->mutex);
     return err;
@@ -364,6 +372,7 @@ enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *
     fc_buf_text(url, strchr(endpoints.authorization, '?') ? "&" : "?");
     put_field(url, "response_type=code&client_id=", fc_span_str(config->client_id));
     put_field(url, "&redirect_uri=", fc_span_str(login->redirect_uri));
+    /* The scope "openid" is mandatory, so it is added if the configuration omits it. */
     put_field(url, strstr(scopes, "openid") ? "&scope=" : "&scope=openid%20", fc_span_str(scopes));
     put_field(url, "&state=", fc_span_str(login->state));
     put_field(url, "&nonce=", fc_span_str(login->nonce));
@@ -413,7 +422,9 @@ static enum fc_err exchange_code(struct fc_oidc *oidc, const struct endpoints *e
     return err;
 }
 
-/* This token came straight from the provider, so an unknown key is worth a fetch at once. */
+/* Parses the ID token into `jws`, and checks its claims and signature. If no cached key verifies
+ * it, the keys are fetched again without waiting for RETRY_MS, because this token came straight
+ * from the provider and not from a client. */
 static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, const char *nonce,
                                   struct fc_jws *jws, char error[FC_OIDC_ERROR_BYTES])
 {
@@ -440,6 +451,7 @@ static bool fetch_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span
     fc_buf_put(&header, access_token);
     fc_buf_append(&header, "", 1);
     const struct fc_fetch_request request = {.url = url, .authorization = (char *)header.data};
+    /* A line break in the token would inject further headers into the request. */
     const bool has_info = !header.failed && !strpbrk(request.authorization, "\r\n") &&
                           request_json(oidc, &request, info, error) == FC_OK &&
                           fc_span_eq(fc_jws_text(info->json, "sub"), subject);
@@ -461,8 +473,8 @@ static void log_no_role(const struct fc_oidc *oidc, const struct fc_claim_sets *
 }
 
 /* Adds the user's roles to `caller`. Claims that the ID token lacks may be in UserInfo, or only in
- * the access token, where Keycloak puts its roles. The name comes from the last set that has one.
- * Returns FC_E_BOUND if there are too many participants. */
+ * the access token, where Keycloak puts its roles. Returns FC_E_BOUND if the claims name too many
+ * participants. */
 static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpoints,
                              const struct fc_json_view *id_claims, struct fc_span access_token,
                              struct fc_caller *caller)
@@ -474,6 +486,8 @@ static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpo
     struct response info = {0};
     enum fc_err err = FC_OK;
 
+    /* The roles of all sets add up, but a later set overrides the user's display name. So
+     * UserInfo's name is preferred to the ID token's, and that to the access token's. */
     if (!is_complete && fc_jws_parse(access_token, &access) == FC_OK &&
         fc_claims_match_sign_in(oidc->config, access.claims, subject) &&
         verify_signature(oidc, &access) == FC_OK)

@@ -22,13 +22,16 @@ void fc_oidc_destroy(struct fc_oidc *oidc); /* accepts NULL */
 /* Whether the provider's metadata and keys are missing or old, and may be fetched again now. */
 bool fc_oidc_needs_refresh(struct fc_oidc *oidc);
 
-/* Blocks. Fetches the metadata and keys, unless that was tried in the last seconds. Failures are
- * logged. The argument is a struct fc_oidc. */
+/* Fetches the provider's metadata and keys, unless that was tried in the last ten seconds. This
+ * function blocks, and logs its failures. `oidc` is a struct fc_oidc; it is declared void so that
+ * the function can be queued as a job. */
 void fc_oidc_refresh(void *oidc);
 
 /* The parameters of one sign-in. */
 struct fc_oidc_login {
     const char *redirect_uri;
+    /* OAuth's state, the ID token's nonce and the PKCE code verifier, each as 64 hexadecimal
+     * digits. */
     char state[65], nonce[65], verifier[65];
     bool reauthenticate; /* ask for the password even if the provider knows the user */
 };

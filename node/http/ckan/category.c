@@ -8,8 +8,12 @@
 #include "store/util/text/theme.h"
 #include "store/util/text/words.h"
 
-/* Joins the folded ASCII words of a title with hyphens. Eight hexadecimal digits of `id` follow if
- * `add_suffix` is set, or if the words are too short or lose part of the title. */
+/* Makes a slug from a title: its words, in lower case and without accents, joined by hyphens. Words
+ * that are still not ASCII, or that do not fit, are dropped.
+ *
+ * Eight hexadecimal digits of `id` are appended if `add_suffix` is set, if a word was dropped, or
+ * if the slug would be too short. For example, "Open Data" becomes "open-data" or
+ * "open-data-1a2b3c4d". */
 static void make_slug(struct fc_span title, struct fc_ckan_id id, bool add_suffix,
                       char out[FC_CKAN_NAME_BYTES])
 {
@@ -50,6 +54,7 @@ void fc_ckan_organization(const struct fc_ledger *ledger, const struct fc_hash *
         out->url = member.certificate->certificate.url;
     }
     fc_ckan_id_text(id, out->id);
+    /* Two participants may have the same title, so the slug always gets a suffix. */
     make_slug(out->title, id, true, out->name);
 }
 

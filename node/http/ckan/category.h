@@ -8,6 +8,7 @@
 
 struct fc_ckan_organization {
     struct fc_hash participant;
+    /* `id` is a UUID, and `name` is the slug by which URLs name the organisation. */
     char id[FC_CKAN_ID_BYTES], name[FC_CKAN_NAME_BYTES];
     struct fc_span title, country, url; /* borrowed from the ledger */
 };
@@ -35,8 +36,9 @@ enum fc_ckan_facet {
 /* Returns the facet with this field name, or FC_CKAN_FACETS if there is none. */
 enum fc_ckan_facet fc_ckan_facet_find(const char *field);
 
-/* Writes the name of the group for a theme from the search index. Returns the group's title, which
- * is static or `theme` itself. */
+/* Derives a CKAN group from a theme, which is given as the search index stores it. Writes the
+ * group's slug to `name`. Returns the group's title: the theme's English name, a static string, if
+ * one is known, and otherwise `theme` itself. */
 const char *fc_ckan_group_name(const char *theme, char name[FC_CKAN_NAME_BYTES]);
 
 #endif

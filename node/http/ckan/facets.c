@@ -1,4 +1,6 @@
-/* Facets, and the actions that list their values: organisations, groups, tags and licences. */
+/* Facets, and the actions that list their values: organisations, groups, tags and licences. A facet
+ * is a field by which packages, CKAN's datasets, are counted. The counts come from the search
+ * index, where a struct fc_docs is a set of packages. */
 #include <assert.h>
 #include <stdlib.h>
 
@@ -13,11 +15,14 @@ enum { DEFAULT_FACET_LIMIT = 50 };
 
 struct facet_value {
     enum fc_ckan_facet facet;
+    /* CKAN's "name", by which clients refer to the value, and its "display_name". */
     const char *name, *title;
-    /* the search index's form; for an organisation, the participant's id in hexadecimal */
+    /* The value as the search index stores it. For an organisation, this is the participant's id in
+     * hexadecimal. */
     const char *key;
-    uint64_t count;     /* packages with this value */
-    const char *folded; /* the title without case and accents; set only to filter or sort a list */
+    uint64_t count; /* packages with this value */
+    const char
+        *folded_text; /* the title without case and accents; set only to filter or sort a list */
 };
 
 /* The values of one or more facets, with their counts. */
@@ -35,11 +40,11 @@ static void tally_finish(struct tally *tally)
     fc_arena_finish(&tally->names);
 }
 
-static void organization_of(const struct fc_ckan_request *request, const char *participant,
+static void organization_of(const struct fc_ckan_request *request, const char *participant_hex,
                             struct fc_ckan_organization *out)
 {
     struct fc_hash id = {0};
-    enum fc_err err = fc_unhex(participant, id.b, sizeof id.b);
+    enum fc_err err = fc_unhex(participant_hex, id.b, sizeof id.b);
     assert(err == FC_OK);
     fc_ckan_organization(fc_replica_ledger(request->replica), &id, out);
 }
@@ -48,6 +53,8 @@ static void organization_of(const struct fc_ckan_request *request, const char *p
 static const unsigned index_facets[FC_CKAN_FACETS] = {
     FC_FACET_PARTICIPANT, FC_SUBSET_KEYWORDS, FC_FACET_THEME, FC_FACET_FORMAT, FC_FACET_LICENSE};
 
+/* The callback of fc_subset_count, which reports that `count` packages have the value `key`. Adds
+ * the value to the tally, with its CKAN name and title. */
 static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
 {
     struct tally *tally = ctx;
@@ -74,6 +81,7 @@ static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
         value.title = fc_ckan_group_name(key_copy, text);
         value.name = fc_arena_copy(&tally->names, fc_span_str(text));
     } else if (tally->facet == FC_CKAN_LICENSE) {
+        /* A licence from the built-in list of licences has a full name. */
         const struct fc_code *code = fc_facet_code(FC_FACET_LICENSE, key);
         value.title = code ? code->name : key_copy;
     }
@@ -105,7 +113,7 @@ static int compare_names(const void *a, const void *b)
 static int compare_titles(const void *a, const void *b)
 {
     const struct facet_value *left = a, *right = b;
-    int order = strcmp(left->folded, right->folded);
+    int order = strcmp(left->folded_text, right->folded_text);
     return order ? order : compare_names(a, b);
 }
 
@@ -125,21 +133,25 @@ static size_t select_most_frequent(struct tally *tally, enum fc_ckan_facet facet
     enum { BUCKETS = 1024 };
     size_t histogram[BUCKETS] = {0}, chosen = 0;
 
-    /* Raise `min_count` as far as `limit` values still reach it, so that fewer need sorting. */
+    /* To sort fewer values, raise `min_count` to the highest count that at least `limit` values
+     * reach. histogram[n] is the number of values with the count n, and the last bucket also takes
+     * all higher counts. */
     for (size_t i = 0; i < tally->count; i++) {
         uint64_t count = tally->values[i].count;
         if (tally->values[i].facet == facet)
             histogram[count < BUCKETS ? count : BUCKETS - 1]++;
     }
-    size_t reaching = 0;
+    size_t values_at_or_above = 0;
     for (size_t count = BUCKETS - 1; count > min_count; count--) {
-        reaching += histogram[count];
-        if (reaching >= limit) {
+        values_at_or_above += histogram[count];
+        if (values_at_or_above >= limit) {
             min_count = count;
             break;
         }
     }
 
+    /* Swap the chosen values to the front. The others must survive, because the tally is used
+     * again. */
     for (size_t i = 0; i < tally->count; i++) {
         const struct facet_value value = tally->values[i];
         if (value.facet == facet && value.count >= min_count) {
@@ -224,7 +236,7 @@ enum fc_err fc_ckan_write_facets(struct fc_ckan_request *request, const struct f
     return err;
 }
 
-/* Writes the members of an open object. */
+/* Describes an organisation, group or tag in the JSON object that the caller has opened. */
 static void write_value(struct fc_ckan_request *request, const struct facet_value *value)
 {
     struct fc_ckan_organization owner;
@@ -277,22 +289,23 @@ static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *ta
 
 static const char *copy_folded(struct tally *tally, const char *text)
 {
-    char folded[1024];
-    return fc_arena_copy(&tally->names,
-                         fc_span(folded, fc_fold(fc_span_str(text), folded, sizeof folded)));
+    char folded_text[1024];
+    return fc_arena_copy(&tally->names, fc_span(folded_text, fc_fold(fc_span_str(text), folded_text,
+                                                                     sizeof folded_text)));
 }
 
-/* Keeps the values whose name or title contains `substring`, ignoring case and accents. */
-static enum fc_err keep_containing(struct tally *tally, const char *substring)
+/* Keeps the values whose name or title contains `substring`, ignoring case and accents. Also stores
+ * each value's folded title, which compare_titles needs. */
+static enum fc_err fold_titles_and_filter(struct tally *tally, const char *substring)
 {
     size_t kept = 0;
     substring = copy_folded(tally, substring);
     for (size_t i = 0; i < tally->count; i++) {
         struct facet_value value = tally->values[i];
-        value.folded = copy_folded(tally, value.title);
-        if (!substring || !value.folded)
+        value.folded_text = copy_folded(tally, value.title);
+        if (!substring || !value.folded_text)
             return FC_E_NOMEM;
-        if (strstr(value.name, substring) || strstr(value.folded, substring))
+        if (strstr(value.name, substring) || strstr(value.folded_text, substring))
             tally->values[kept++] = value;
     }
     tally->count = kept;
@@ -315,9 +328,10 @@ enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request)
     if (!substring)
         substring = fc_ckan_param_text(request, "q", 0);
     enum fc_err err = count_facet_values(request, request->packages, 1u << facet, &tally);
-    /* This also sets the folded titles that sorting needs. */
+    /* A list that is only sorted is filtered by "", which keeps every value but folds the
+     * titles. */
     if (err == FC_OK && (substring || fc_ckan_param_text(request, "sort", 0)))
-        err = keep_containing(&tally, substring ? substring : "");
+        err = fold_titles_and_filter(&tally, substring ? substring : "");
     const size_t total = tally.count;
     if (err == FC_OK)
         err = sort_values(request, &tally, &reversed);

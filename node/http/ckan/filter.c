@@ -7,6 +7,7 @@
 
 #include "node/http/ckan/solr.h"
 
+/* Adds a clause that requires `field` to equal one of `values`, a NULL-terminated list. */
 static enum fc_err add_any_of_clause(struct fc_query *query, enum fc_query_field field,
                                      const char *const values[])
 {
@@ -23,7 +24,7 @@ enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs)
     struct fc_query query;
     struct fc_query_result *result = NULL;
     fc_query_init(&query);
-    query.limit = 0;
+    query.limit = 0; /* only the set of matches is wanted, not a page of hits */
     enum fc_err err = add_any_of_clause(&query, FC_QUERY_KIND, kinds);
     if (err == FC_OK)
         err = add_any_of_clause(&query, FC_QUERY_STATE, states);
@@ -46,8 +47,9 @@ enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request, const struct f
     struct fc_docs *found = NULL;
     enum fc_err err =
         fc_query_run_within(request->replica, query, docs, &request->slice, &found, &result);
-    /* `at_most` means that some matches could not be verified, so the result may be too large. That
-     * happens here because q is also tried as a whole title. */
+    /* The search also tries the text of CKAN's parameter "q" as a complete title. If too many
+     * titles would have to be compared, it gives up and sets `at_most`, which means that `found`
+     * may contain false matches. Such a result is refused. */
     if (err == FC_OK && result->at_most) {
         err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                              "Too many titles begin like q to compare them all. Put the words in "
@@ -65,7 +67,7 @@ enum fc_err fc_ckan_filter_term(struct fc_ckan_request *request, enum fc_query_f
 {
     struct fc_query query;
     fc_query_init(&query);
-    query.limit = 0;
+    query.limit = 0; /* only the set of matches is wanted, not a page of hits */
     enum fc_err err = fc_query_clause(&query, false);
     if (err != FC_OK || fc_query_term(&query, field, match, value) != FC_OK) {
         return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "A value must have 1 to %d bytes.",
@@ -91,7 +93,7 @@ bool fc_ckan_organization_find(const struct fc_ledger *ledger, const char *text,
 static enum fc_err keep_all_if(bool condition, struct fc_docs *docs)
 {
     if (!condition)
-        fc_docs_and(docs, NULL);
+        fc_docs_and(docs, NULL); /* NULL is the empty set */
     return FC_OK;
 }
 
@@ -175,6 +177,8 @@ static enum fc_err find_group(void *ctx, struct fc_span value, uint64_t count)
     return FC_OK;
 }
 
+/* Keeps the packages of one group. A group's name is a slug that cannot be converted back to its
+ * theme, so fc_subset_count is used to visit every theme that occurs among `docs`. */
 static enum fc_err keep_group(struct fc_ckan_request *request, const struct fc_solr_node *node,
                               struct fc_docs *docs)
 {
@@ -189,7 +193,8 @@ static enum fc_err keep_group(struct fc_ckan_request *request, const struct fc_s
 }
 
 /* Evaluates a term on groups, tags, res_format or license_id. A wildcard means "has any value", and
- * is treated as an empty prefix. */
+ * is treated as an empty prefix. The boolean argument of fc_subset_keep_value selects matching by
+ * prefix. */
 static enum fc_err keep_facet_value(struct fc_ckan_request *request,
                                     const struct fc_solr_node *node, struct fc_docs *docs)
 {
@@ -216,7 +221,8 @@ static enum fc_err keep_facet_value(struct fc_ckan_request *request,
 }
 
 /* Keeps the packages from `low` to `high`, inclusive. A short key is what a package's id encodes:
- * the first bytes of its participant and of its key hash. */
+ * the first bytes of its participant and of its key hash. FC_KEY_ORDER_FEW is a tuning threshold
+ * that does not affect the result. */
 static enum fc_err keep_key_range(struct fc_ckan_request *request, struct fc_short_key low,
                                   struct fc_short_key high, struct fc_docs *docs)
 {
@@ -249,6 +255,8 @@ static enum fc_err drop_exclusive_bound(struct fc_ckan_request *request, struct 
     return err;
 }
 
+/* Evaluates a term on id or name; a package's name is the same as its id. The open ends of a range
+ * default to the lowest and the highest key. */
 static enum fc_err keep_ids(struct fc_ckan_request *request, const struct fc_solr_node *node,
                             struct fc_docs *docs)
 {
@@ -362,6 +370,8 @@ static enum fc_err keep_any_of(struct fc_ckan_request *request, const struct fc_
     return err;
 }
 
+/* Evaluates any node of the tree. A negated node is evaluated on a copy of `docs`, and its matches
+ * are then subtracted. */
 static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_solr_node *node,
                              struct fc_docs *docs)
 {

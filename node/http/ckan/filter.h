@@ -9,11 +9,12 @@
  * destroys `*docs`. */
 FC_MUST_USE enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs);
 
-/* Narrows `docs` to the matches of `text`, a query in Solr's syntax. `parameter` names it in error
- * messages.
+/* Narrows `docs` to the matches of `text`, a query in Solr's syntax. `parameter` is the name of the
+ * request parameter that `text` came from, for error messages.
  *
- * Checking a quoted phrase means reading documents, for which request->slice is the budget. This
- * function and the next two return FC_E_AGAIN when it is used up. */
+ * Checking a quoted phrase means reading documents, and request->slice limits how much is read at a
+ * time. This function and the next two return FC_E_AGAIN when that budget is used up. The action
+ * must then be run again. */
 FC_MUST_USE enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *parameter,
                                        const char *text, struct fc_docs *docs);
 
@@ -30,7 +31,8 @@ FC_MUST_USE enum fc_err fc_ckan_filter_term(struct fc_ckan_request *request,
 FC_MUST_USE enum fc_err fc_ckan_filter_id(struct fc_ckan_request *request, const char *id,
                                           struct fc_docs *docs);
 
-/* A handle on the whole search index, as store/search/read/key_order.h needs it. */
+/* A handle on the search index. The functions of store/search/read/key_order.h reach the index
+ * through the open matches of any query, so this holds an empty query and its matches. */
 struct fc_ckan_index {
     struct fc_query query;
     struct fc_query_matches matches; /* the caller closes it with fc_query_matches_close */
