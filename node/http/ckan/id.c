@@ -48,8 +48,9 @@ bool fc_ckan_id_read(const char *text, struct fc_ckan_id *id)
     return strcmp(fc_ckan_id_text(*id, canonical), text) == 0;
 }
 
-/* A package's id is pppppppp-pppp-40kk-80kk-kkkkkkkkkkkk: 6 bytes of the participant, and 8 of the
- * key hash around the UUID's version and variant. */
+/* A package's id is pppppppp-pppp-40kk-80kk-kkkkkkkkkkkk. The digits p are the first 6 bytes of the
+ * participant's id, and the digits k the first 8 bytes of the key hash. 40 and 80 are UUID_VERSION
+ * and UUID_VARIANT. `high` is the first three groups, and `low` the last two. */
 struct fc_ckan_id fc_ckan_package_id(const struct fc_query_document *package)
 {
     uint64_t key = fc_get_be64(package->key_hash.b);

@@ -12,6 +12,7 @@
 #include "store/util/hash_table.h"
 #include "store/util/quick_hash.h"
 
+/* The state for writing one package. */
 struct writer {
     struct fc_json *json;
     const struct fc_query_document *package;
@@ -19,20 +20,24 @@ struct writer {
     const struct fc_description *about; /* the document's description */
     struct fc_entry entry;
     char id[FC_CKAN_ID_BYTES];
-    struct fc_buf text;        /* scratch space */
-    uint64_t modified_ms;      /* when this node received the entry's last change */
-    struct fc_hash_table seen; /* the strings in the current list, as offsets into `names` */
-    struct fc_buf names;       /* NUL-terminated strings */
+    struct fc_buf text;   /* scratch space */
+    uint64_t modified_ms; /* when this node received the entry's last change */
+    /* `seen` and `names` form a set of strings, which removes duplicates from the list that is
+     * being written. `seen` maps a string's hash to its offset in `names`. */
+    struct fc_hash_table seen;
+    struct fc_buf names; /* NUL-terminated strings */
     enum fc_err err;
 };
 
-/* A value has a `code` if it was recognised in a code list, such as that of licences or formats. */
+/* Returns the value's code if it was recognised in a code list, such as that of licences or
+ * formats. Otherwise returns its name, preferably in `language`. */
 static const char *code_or_name(const struct fc_desc_value *value, const char *language)
 {
     return value->code ? value->code->code : fc_desc_value_name(value, NULL, language);
 }
 
-/* CKAN has one licence per package: the entry's own, or the only one that its files name. */
+/* CKAN has one licence per package. Returns the first licence that the dataset itself states, or
+ * else the licence of its files if they name just one. Otherwise returns NULL. */
 static const struct fc_desc_value *license_of(const struct fc_description *about)
 {
     if (about->own_licenses.count > 0)
@@ -49,6 +54,7 @@ static uint64_t issued_time(const struct fc_description *about)
         date.year < 1970) {
         return 0;
     }
+    /* A full RFC 3339 time is used as it is. Of any other form, only the day counts. */
     if (fc_time_read(about->issued, &time_ms))
         return time_ms;
     const struct fc_date day = {.year = date.year, .month = date.month, .day = date.day};
@@ -56,8 +62,8 @@ static uint64_t issued_time(const struct fc_description *about)
 }
 
 /* Picks one translation, preferring the entry's own language. */
-static const char *text_of(const struct writer *writer, struct fc_desc_texts texts,
-                           const char *fallback)
+static const char *pick_translation(const struct writer *writer, struct fc_desc_texts texts,
+                                    const char *fallback)
 {
     const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, writer->about->language);
     return text ? text->text : fallback;
@@ -86,7 +92,7 @@ unsigned fc_ckan_field_bit(struct fc_span name)
     return 0;
 }
 
-static void write_fields(struct writer *writer, const char *owner, unsigned fields)
+static void write_fields(struct writer *writer, const char *organization_id, unsigned fields)
 {
     const struct fc_description *about = writer->about;
     const struct fc_desc_value *license = license_of(about);
@@ -96,8 +102,8 @@ static void write_fields(struct writer *writer, const char *owner, unsigned fiel
     format_time(writer->modified_ms, modified);
     const char *const values[FIELDS] = {writer->id,
                                         writer->id,
-                                        text_of(writer, about->titles, writer->id),
-                                        text_of(writer, about->descriptions, ""),
+                                        pick_translation(writer, about->titles, writer->id),
+                                        pick_translation(writer, about->descriptions, ""),
                                         created,
                                         modified,
                                         "active",
@@ -105,7 +111,7 @@ static void write_fields(struct writer *writer, const char *owner, unsigned fiel
                                         about->homepages.count ? about->homepages.items[0] : NULL,
                                         about->version,
                                         license ? code_or_name(license, about->language) : NULL,
-                                        owner};
+                                        organization_id};
     for (unsigned i = 0; i < FIELDS; i++)
         if (fields == FC_CKAN_ALL_FIELDS || (fields & (1u << i)))
             fc_json_text(writer->json, field_names[i], values[i]);
@@ -151,6 +157,7 @@ static void write_groups(struct writer *writer)
     for (uint32_t i = 0; i < writer->document->theme_count; i++) {
         char value[FC_INDEX_VALUE_BYTES + 1], name[FC_CKAN_NAME_BYTES];
         const char *text = writer->document->themes[i];
+        /* A theme that is an IRI is known by its last segment. */
         text = fc_iri_ok(text) ? fc_iri_local(text) : text;
         size_t len = fc_index_facet_value(FC_FACET_THEME, fc_span_str(text), value);
         value[len] = '\0';
@@ -179,8 +186,9 @@ static void write_tags(struct writer *writer)
     fc_json_end(writer->json);
 }
 
-/* `number` is the distribution's index before the distributions were sorted by rank, so it may
- * differ from the resource's position. */
+/* Derives the id of a resource. A description lists its distributions sorted by rank, and `number`
+ * is the index that a distribution had before that sorting. So it may differ from the resource's
+ * "position". */
 static struct fc_ckan_id resource_id(const char *package_id, uint32_t number)
 {
     char name[FC_CKAN_ID_BYTES + 12];
@@ -199,8 +207,8 @@ static void write_resource(struct writer *writer, const char *key, uint32_t posi
     fc_json_text(json, "package_id", writer->id);
     fc_json_uint(json, "position", position);
     fc_json_text(json, "state", "active");
-    fc_json_text(json, "name", text_of(writer, distribution->titles, NULL));
-    fc_json_text(json, "description", text_of(writer, distribution->descriptions, ""));
+    fc_json_text(json, "name", pick_translation(writer, distribution->titles, NULL));
+    fc_json_text(json, "description", pick_translation(writer, distribution->descriptions, ""));
     fc_json_text(json, "url", url ? url : "");
     fc_json_text(json, "format",
                  distribution->formats.count ? code_or_name(distribution->formats.items, language)
@@ -278,9 +286,9 @@ static void write_extras(struct writer *writer, const char *base)
         {"identifier", about->identifiers.count ? about->identifiers.items[0] : NULL},
         {"issued", about->issued},
         {"modified", about->modified},
-        {"publisher_name", text_of(writer, publisher->names, NULL)},
+        {"publisher_name", pick_translation(writer, publisher->names, NULL)},
         {"publisher_uri", publisher->iri},
-        {"contact_name", contact ? text_of(writer, contact->names, NULL) : NULL},
+        {"contact_name", contact ? pick_translation(writer, contact->names, NULL) : NULL},
         {"contact_email", contact ? contact->email : NULL},
         {"frequency", first_iri(about->frequencies)},
         {"access_rights", first_iri(about->access_rights)},
@@ -330,14 +338,14 @@ static void write_translations(struct writer *writer, const char *key, struct fc
 static void write_remaining_fields(struct writer *writer, const struct fc_ckan_organization *owner,
                                    const char *base)
 {
-    static const char *const unknown[] = {"author", "author_email", "maintainer",
-                                          "maintainer_email"};
+    static const char *const always_null[] = {"author", "author_email", "maintainer",
+                                              "maintainer_email"};
     const struct fc_desc_value *license = license_of(writer->about);
     struct fc_json *json = writer->json;
     write_translations(writer, "title_translated", writer->about->titles);
     write_translations(writer, "notes_translated", writer->about->descriptions);
-    for (size_t i = 0; i < sizeof unknown / sizeof unknown[0]; i++)
-        fc_json_null(json, unknown[i]);
+    for (size_t i = 0; i < sizeof always_null / sizeof always_null[0]; i++)
+        fc_json_null(json, always_null[i]);
     fc_json_bool(json, "private", false);
     fc_json_bool(json, "isopen", license && license->code && license->code->open);
     write_license(writer, license);
@@ -357,19 +365,23 @@ static void write_remaining_fields(struct writer *writer, const struct fc_ckan_o
     write_extras(writer, base);
 }
 
+/* The fc_document_index functions parse a document, and pass each of its texts to a callback for
+ * the search index. This file needs only the parsed description. */
 static void ignore_text(void *ctx, const struct fc_document_text *text)
 {
     (void)ctx;
     (void)text;
 }
 
-/* A package's description, with what it takes from linked entries. */
+/* A package's parsed document. Here `extras` are not CKAN's: they are what other entries add to the
+ * description, such as attestations. */
 struct loaded_package {
     struct fc_offer_extras extras;
     struct fc_document document;
 };
 
-/* On success, the caller calls loaded_package_finish on `out`, which borrows `content`. */
+/* Reads the entry's document into `content`, and parses it. On success, the caller calls
+ * loaded_package_finish on `out`, which borrows `content`. */
 static enum fc_err load_package(struct fc_replica *replica, const struct fc_query_document *package,
                                 struct fc_buf *content, struct loaded_package *out)
 {
@@ -467,6 +479,8 @@ enum fc_err fc_ckan_index_resource_ids(void *ctx, struct fc_name_index *index,
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK; /* an unreadable entry is no package */
     fc_ckan_id_text(fc_ckan_package_id(&package), id);
+    /* The distributions' numbers are a permutation of their positions, so this loop covers every
+     * id. */
     for (uint32_t i = 0; i < document.about.distribution_count && err == FC_OK; i++)
         err = fc_name_index_add(index, resource_id(id, i).high, &entry->key_hash);
     fc_document_finish(&document);

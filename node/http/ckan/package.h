@@ -8,12 +8,14 @@
 #include "store/search/read/key_order.h"
 #include "store/util/json/json.h"
 
-/* Appends an item to an open array of extras, unless the value is empty. */
+/* Appends {"key": ..., "value": ...} to an open array of "extras", CKAN's free-form fields. Appends
+ * nothing if the value is empty. */
 void fc_ckan_extra_write(struct fc_json *json, const char *key, struct fc_span value);
 
 enum { FC_CKAN_ALL_FIELDS = 0 };
 
-/* Returns the bit in `fields` for a name in the `fl` parameter, or 0 if it is not supported. */
+/* With the parameter "fl" (field list), a client selects which fields of a package it wants.
+ * Returns the bit that stands for the field `name`, or 0 if that field cannot be selected. */
 unsigned fc_ckan_field_bit(struct fc_span name);
 
 /* Writes a package as an object under `key`. `fields` is a mask from fc_ckan_field_bit, or
@@ -30,8 +32,8 @@ FC_MUST_USE enum fc_err fc_ckan_resource_write(struct fc_json *json, const char 
                                                const struct fc_query_document *package,
                                                struct fc_ckan_id id);
 
-/* A callback for fc_name_index_update: indexes an entry under the `high` half of each of its
- * resources' ids. */
+/* The callback with which fc_name_index_update builds the index from resource ids to entries. Adds
+ * the entry once for each of its resources, under the first 64 bits of that resource's id. */
 enum fc_err fc_ckan_index_resource_ids(void *ctx, struct fc_name_index *index,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry, struct fc_span content);

@@ -29,9 +29,10 @@ enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error e
     return FC_E_ARG;
 }
 
-/* Returns a parameter's suffix in the action's list (see struct fc_ckan_action), ' ' if it has
- * none, or 0 if the action has no such parameter. */
-static char find_suffix(const struct fc_ckan_request *request, const char *name)
+/* Looks a parameter up in the action's list of accepted ones, such as "q fq* include_drafts?".
+ * Returns the character after its name: '*' for a list, '?' or '!' for a flag, or ' ' for a plain
+ * value. Returns 0 if the action has no such parameter. */
+static char find_parameter_suffix(const struct fc_ckan_request *request, const char *name)
 {
     const char *at = request->action->parameters;
     for (at += strspn(at, " "); *at; at += strspn(at, " ?!*")) {
@@ -51,7 +52,7 @@ static char find_suffix(const struct fc_ckan_request *request, const char *name)
 static enum fc_err add_value(struct fc_ckan_request *request, const char *name,
                              struct fc_span value)
 {
-    char suffix = find_suffix(request, name);
+    char suffix = find_parameter_suffix(request, name);
     bool flag = false;
     if (strcmp(name, "_") == 0)
         return FC_OK; /* jQuery's cache buster */
@@ -87,6 +88,7 @@ static enum fc_err add_value(struct fc_ckan_request *request, const char *name,
     return FC_OK;
 }
 
+/* Stores a JSON value as text. Each item of an array becomes a value of its own. */
 static enum fc_err add_json(struct fc_ckan_request *request, const char *name,
                             const struct fc_json_view *value)
 {
@@ -137,7 +139,8 @@ static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span
     }
 
     /* A list may be a JSON array inside a string: facet.field=["tags"] */
-    bool is_encoded_list = value->kind == FC_JSON_TEXT && find_suffix(request, copy) == '*' &&
+    bool is_encoded_list = value->kind == FC_JSON_TEXT &&
+                           find_parameter_suffix(request, copy) == '*' &&
                            fc_ascii_begins(value->text, "[");
     if (!is_encoded_list)
         return add_json(request, copy, value);
@@ -147,6 +150,8 @@ static enum fc_err add_parameter(struct fc_ckan_request *request, struct fc_span
     return add_json(request, copy, value);
 }
 
+/* Reads the parameters of a query string or URL-encoded form. Each value is wrapped as a JSON
+ * string, so that it takes the same path as those of a JSON body. */
 static enum fc_err read_form(struct fc_ckan_request *request, struct fc_span rest)
 {
     struct fc_buf name = {0}, value = {0};

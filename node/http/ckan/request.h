@@ -10,6 +10,7 @@
 
 enum { FC_CKAN_PARAMETERS_MAX = 128, FC_CKAN_ROWS_MAX = 1000 };
 
+/* The kinds of refusal. Each has its own HTTP status and error "__type" (routes.c). */
 enum fc_ckan_error { FC_CKAN_VALIDATION, FC_CKAN_SEARCH, FC_CKAN_NOT_FOUND, FC_CKAN_BAD_REQUEST };
 
 /* Lives as long as the HTTP call. It owns what it points to, except for the call, the action and
@@ -24,22 +25,27 @@ struct fc_ckan_request {
     struct fc_arena arena; /* owns the parameters' strings */
 
     struct fc_replica *replica; /* valid for the current time slice */
-    /* if the action needs the index: starts as all packages, and the action narrows it */
+    /* If the action has `needs_index`, this set starts with all packages (CKAN's datasets), and the
+     * action narrows it. */
     struct fc_docs *packages;
     struct fc_json *json; /* the open response; the action adds "result" */
     unsigned term_count;  /* Solr terms in the filters so far */
-    /* this time slice's budget for checking phrases; set by package_search */
+    /* Limits how many bytes of documents may be read in this time slice to check quoted phrases.
+     * Only package_search sets it. */
     struct fc_phrase_slice slice;
 
-    /* For a long package_list: the ids are collected in time slices, and written on a job
-     * thread. */
+    /* The state of a package_list with more than FC_CKAN_ROWS_MAX results. Its ids are collected
+     * over several time slices, and then written on a job thread. */
     struct fc_ckan_id *ids;
     size_t id_count, id_cap;
-    uint32_t next_doc; /* the document number at which collecting continues */
-    uint64_t epoch;    /* of the search index that `next_doc` refers to */
-    uint64_t offset, limit;
+    /* The search index numbers its documents. This is the number at which collecting continues. */
+    uint32_t next_doc;
+    /* Identifies the build of the search index that `next_doc` refers to. A rebuilt index has
+     * another epoch and other numbers. */
+    uint64_t epoch;
+    uint64_t offset, limit; /* the part of the list that the client asked for */
 
-    /* the task that indexes resource ids for resource_show, or NULL */
+    /* The background task that indexes resource ids for resource_show, or NULL. */
     struct fc_scanner_task *indexing;
 
     /* Set by fc_ckan_refuse. */
@@ -49,15 +55,16 @@ struct fc_ckan_request {
     char message[512];
 };
 
+/* One action of the API, such as package_search. */
 struct fc_ckan_action {
     const char *name;
     enum fc_err (*run)(struct fc_ckan_request *request);
-    bool needs_index;
+    bool needs_index; /* it cannot run until the search index is ready */
     /* The accepted parameters, separated by spaces, as in "q fq* include_drafts?". A name may have
      * a suffix: "*" if it may be a list, "?" for a flag that has no effect, or "!" for a flag that
      * must be false. */
     const char *parameters;
-    enum fc_ckan_facet facet; /* whose values it lists or shows, if any */
+    enum fc_ckan_facet facet; /* only for the actions on organisations, groups and tags */
 };
 
 /* Records the error to respond with, and returns FC_E_ARG. `parameter` names the parameter that is
@@ -70,7 +77,8 @@ enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error e
  * refused, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ckan_request_read(struct fc_ckan_request *request);
 
-/* Returns a parameter's value at `index`, or NULL if it has no more. */
+/* Returns the value of a parameter, or NULL if it is absent. `index` selects an item of a list, and
+ * is otherwise 0. */
 const char *fc_ckan_param_text(const struct fc_ckan_request *request, const char *name,
                                size_t index);
 

@@ -36,29 +36,32 @@ static enum fc_err site_read(struct fc_ckan_request *request)
     return FC_OK;
 }
 
-/* Shared parameter lists, in the notation of struct fc_ckan_action. The HIDDEN flags have no
- * effect: a node has no users, drafts, or private or deleted packages to include. */
-#define HIDDEN " include_private? include_drafts? include_deleted?"
-#define DETAILS                                                                                    \
+/* Lists of parameters that several actions accept. After a name, "*" marks a list, "?" a flag that
+ * is accepted but ignored, and "!" a flag that must be false. VISIBILITY_FLAGS are ignored because
+ * a node has no drafts, and no private or deleted packages to include. */
+#define VISIBILITY_FLAGS " include_private? include_drafts? include_deleted?"
+#define DETAIL_FLAGS                                                                               \
     " include_dataset_count? include_extras? include_users? include_groups? include_tags? "        \
     "include_followers? include_member_count? include_password_hash?"
-#define SHOW "id include_datasets" DETAILS
-#define LIST "all_fields sort q limit offset" DETAILS
+#define SHOW_PARAMETERS "id include_datasets" DETAIL_FLAGS
+#define LIST_PARAMETERS "all_fields sort q limit offset" DETAIL_FLAGS
 
+/* Each row has the name, the function, whether it needs the search index, the accepted parameters,
+ * and for some the facet. */
 static const struct fc_ckan_action actions[] = {
     {"package_search", fc_ckan_package_search, true,
      "q fq* fq_list* sort rows start fl* facet facet.field* facet.limit facet.mincount ext_bbox "
-     "use_default_schema?" HIDDEN},
+     "use_default_schema?" VISIBILITY_FLAGS},
     {"package_show", fc_ckan_package_show, true,
      "id name_or_id use_default_schema? include_tracking! include_plugin_data? include_datasets? "
      "include_users? include_password_hash?"},
     {"resource_show", fc_ckan_resource_show, true, "id include_tracking!"},
-    {"package_list", fc_ckan_package_list, true, "limit offset" HIDDEN},
+    {"package_list", fc_ckan_package_list, true, "limit offset" VISIBILITY_FLAGS},
     {"current_package_list_with_resources", fc_ckan_recent_packages, true, "limit offset"},
-    {"organization_list", fc_ckan_facet_list, true, LIST, FC_CKAN_ORGANIZATION},
-    {"organization_show", fc_ckan_facet_show, true, SHOW, FC_CKAN_ORGANIZATION},
-    {"group_list", fc_ckan_facet_list, true, LIST, FC_CKAN_GROUPS},
-    {"group_show", fc_ckan_facet_show, true, SHOW, FC_CKAN_GROUPS},
+    {"organization_list", fc_ckan_facet_list, true, LIST_PARAMETERS, FC_CKAN_ORGANIZATION},
+    {"organization_show", fc_ckan_facet_show, true, SHOW_PARAMETERS, FC_CKAN_ORGANIZATION},
+    {"group_list", fc_ckan_facet_list, true, LIST_PARAMETERS, FC_CKAN_GROUPS},
+    {"group_show", fc_ckan_facet_show, true, SHOW_PARAMETERS, FC_CKAN_GROUPS},
     {"tag_list", fc_ckan_facet_list, true, "query q all_fields limit offset", FC_CKAN_TAGS},
     {"tag_show", fc_ckan_facet_show, true, "id include_datasets", FC_CKAN_TAGS},
     {"license_list", fc_ckan_license_list, false, ""},
@@ -120,7 +123,7 @@ static void refuse_access(struct fc_http_call *call, unsigned status, const char
  * Errors 429 and 5xx are plain text for every client. Others, such as for a revoked token or a page
  * that is too large, are so only for the harvester. A 400 stays JSON: it would already occur in the
  * first harvest, which then fails because it finds no datasets. */
-static bool client_may_misread(const struct fc_http_call *call, unsigned status)
+static bool must_send_error_as_text(const struct fc_http_call *call, unsigned status)
 {
     struct fc_span value;
     if (status == 429 || status >= 500)
@@ -160,8 +163,12 @@ static void reply_result(struct fc_http_call *call)
 
 static void run_action(struct fc_http_call *call);
 
-/* Suspends an action that waits for the index of resources, or has more phrases to check. After
- * SLOW_ACTION_MS it gives up with 503. */
+/* Schedules the next step of an action that returned FC_E_AGAIN. There are two such cases:
+ * - resource_show waits for a background task that indexes resource ids. This function polls the
+ *   task, and runs the action again once it has finished.
+ * - package_search has more quoted phrases to check. It yields for 1 ms and then runs again.
+ *
+ * Once the request is SLOW_ACTION_MS old, it is answered with 503. */
 static void continue_later(struct fc_http_call *call)
 {
     const struct fc_ckan_request *request = fc_http_kept(call);
@@ -169,8 +176,8 @@ static void continue_later(struct fc_http_call *call)
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
-    /* Resume at once if indexing has finished. Otherwise poll the indexing task, or yield for 1 ms
-     * before the next slice of phrase checks. */
+    /* fc_http_now_ms is the request's time, not the present. fc_http_wait serves as a timer here;
+     * it also wakes up early if the replica changes after the given mark. */
     if (request->indexing && fc_scanner_result(request->indexing) != FC_E_AGAIN) {
         run_action(call);
     } else if (fc_clock_wall_ms() < fc_http_now_ms(call) + SLOW_ACTION_MS &&
@@ -188,7 +195,9 @@ static void continue_later(struct fc_http_call *call)
     }
 }
 
-/* Runs the action for one time slice. Each slice starts a new response. */
+/* Runs the action for one time slice, so that a slow one does not block the HTTP thread. An action
+ * that is not finished returns FC_E_AGAIN. Its partial response is then discarded, and the next
+ * slice starts a new one. */
 static void run_action(struct fc_http_call *call)
 {
     struct fc_ckan_request *request = fc_http_kept(call);
@@ -293,4 +302,4 @@ const struct fc_http_group fc_ckan_group = {.name = "ckan",
                                             .refuse = refuse_access,
                                             /* the clients are harvesters, which rarely retry */
                                             .harvested = true,
-                                            .misreads = client_may_misread};
+                                            .misreads = must_send_error_as_text};

@@ -1,5 +1,5 @@
-/* The CKAN actions that return packages. Each narrows request->packages, selects a page of them,
- * and writes it. */
+/* The CKAN actions that return packages, which are CKAN's datasets. request->packages starts as the
+ * set of all packages. Each action narrows that set, selects a page of it, and writes the page. */
 #include <stdlib.h>
 
 #include "node/http/ckan/actions.h"
@@ -16,18 +16,25 @@
 enum {
     DEFAULT_ROWS = 10,
     IDS_PER_CLOCK_CHECK = 256,
-    PHRASE_SLICE_BYTES = 512 * 1024, /* well within FC_HTTP_SLICE_US */
+    /* How many bytes of documents one time slice may read to check quoted phrases. Reading them
+     * takes much less than FC_HTTP_SLICE_US. */
+    PHRASE_SLICE_BYTES = 512 * 1024,
     RANKED_START_MAX = 100000,
     GROUP_PACKAGES_MAX = 10, /* with include_datasets, as in CKAN */
 };
 
+/* One page of results: first what the client asked for, and then the packages that were
+ * selected. */
 struct page {
-    uint64_t start, rows;
-    unsigned fields; /* from `fl`, for fc_ckan_package_write */
-    struct fc_key_order order;
-    enum { BY_KEY, BY_SCORE, BY_TITLE } sorting; /* BY_KEY uses `order`: by id or by time */
-    struct fc_query query;                       /* q, unless it is in Solr's syntax */
-    size_t count;
+    uint64_t start, rows;      /* the offset and the size that were requested */
+    unsigned fields;           /* the mask of fields that the parameter "fl" selects */
+    struct fc_key_order order; /* the direction and, for BY_KEY, whether to sort by time or id */
+    /* BY_KEY reads the store in its own order, by id or by time. The other two need a search. */
+    enum { BY_KEY, BY_SCORE, BY_TITLE } sorting;
+    /* The search text, the parameter "q", for ranking. It stays empty if "q" is in Solr's
+     * syntax. */
+    struct fc_query query;
+    size_t count; /* of `packages` */
     struct fc_query_document packages[FC_CKAN_ROWS_MAX];
 };
 
@@ -39,7 +46,7 @@ static struct fc_span next_word(const char **at)
     return word;
 }
 
-static enum fc_err read_fields(struct fc_ckan_request *request, struct page *page)
+static enum fc_err read_field_list(struct fc_ckan_request *request, struct page *page)
 {
     for (size_t i = 0;; i++) {
         const char *at = fc_ckan_param_text(request, "fl", i);
@@ -80,6 +87,8 @@ static bool add_sort_key(struct page *page, unsigned position, struct fc_span fi
     return fc_ascii_eq(field, "title_string") || fc_ascii_eq(field, "title");
 }
 
+/* Parses the parameter "sort", a list such as "score desc, metadata_modified desc". It must run
+ * after apply_search_text, because "score" is skipped if there is no query to rank by. */
 static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
 {
     const char *at = fc_ckan_param_text(request, "sort", 0);
@@ -108,7 +117,8 @@ static enum fc_err read_sort(struct fc_ckan_request *request, struct page *page)
 /* Narrows `docs` by the parameter q. Plain words and phrases are parsed as a fedcat query, which
  * stays in `page->query` for ranking. As in CKAN, a q with a colon is in Solr's syntax; so is one
  * with another Solr operator, or without any word. Such a q filters but does not rank. */
-static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, struct fc_docs *docs)
+static enum fc_err apply_search_text(struct fc_ckan_request *request, struct page *page,
+                                     struct fc_docs *docs)
 {
     const char *text = fc_ckan_param_text(request, "q", 0);
     struct fc_query_fault error = {0};
@@ -117,7 +127,9 @@ static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, s
     if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text)))
         return fc_ckan_filter(request, "q", text, docs);
     enum fc_err err = fc_query_parse(&page->query, fc_span_str(text), &error);
-    if (error.note == FC_QUERY_NOTE_APART) { /* our syntax has no phrases next to OR */
+    /* This note means that a phrase stands next to OR. fedcat's syntax cannot express that, so the
+     * text is read in Solr's syntax instead. */
+    if (error.note == FC_QUERY_NOTE_APART) {
         fc_query_init(&page->query);
         return fc_ckan_filter(request, "q", text, docs);
     }
@@ -126,6 +138,7 @@ static enum fc_err apply_q(struct fc_ckan_request *request, struct page *page, s
     return fc_ckan_filter_query(request, &page->query, docs);
 }
 
+/* Narrows `docs` by the bounding box, and by each filter query ("fq") in Solr's syntax. */
 static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs *docs)
 {
     static const char *const names[] = {"fq", "fq_list"};
@@ -230,10 +243,12 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
     page->rows = DEFAULT_ROWS;
     fc_query_init(&page->query);
     page->query.limit = 0;
-    /* A search normally leaves out loose matches, depending on what else it finds. Always include
-     * them, so that adding a filter never adds matches. */
+    /* A loose match has only synonyms of the typed words, and only outside its title and keywords.
+     * A search normally drops loose matches if it finds better ones. Always include them here, so
+     * that adding a filter never adds matches. */
     page->query.loose = true;
     request->term_count = 0;
+    /* The server remembers which phrases have been checked, so the next time slice gets further. */
     request->slice = (struct fc_phrase_slice){
         fc_interop_phrase_checks(fc_http_interop(request->call)), PHRASE_SLICE_BYTES};
 
@@ -244,11 +259,11 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
     page->rows = page->rows < FC_CKAN_ROWS_MAX ? page->rows : FC_CKAN_ROWS_MAX; /* as in CKAN */
 
     fc_json_object(request->json, "result");
-    enum fc_err err = read_fields(request, page);
+    enum fc_err err = read_field_list(request, page);
     if (err == FC_OK)
         err = apply_filters(request, docs);
     if (err == FC_OK)
-        err = apply_q(request, page, docs);
+        err = apply_search_text(request, page, docs);
     if (err == FC_OK)
         err = read_sort(request, page);
     if (err == FC_OK)
@@ -286,7 +301,9 @@ static enum fc_err show_package(struct fc_ckan_request *request, struct page *pa
     return write_packages(request, "result", page);
 }
 
-/* A resource's id is a hash, so the scanner builds an index of them when one is first asked for. */
+/* A resource's id is a hash, which does not reveal its package. So the scanner, the server's
+ * background thread, builds an index from resource ids to entries when a resource is first asked
+ * for. This is one step of that task. */
 static enum fc_err index_resources(void *index, struct fc_replica *replica, uint64_t until_us)
 {
     return fc_name_index_update(index, replica, until_us, fc_ckan_index_resource_ids, NULL);
@@ -328,6 +345,9 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
     if (fc_ckan_id_read(text, &id))
         err = locate_resource(request, id, &entry);
     if (err == FC_OK) {
+        /* The index stores only the first 8 bytes of the key hash, which is enough for the
+         * package's id. select_page then overwrites `package`, the page's first item, with the full
+         * result. */
         package->participant = entry.participant;
         fc_put_be64(package->key_hash.b, entry.key_prefix);
         fc_ckan_id_text(fc_ckan_package_id(package), package_id);
@@ -344,6 +364,7 @@ static enum fc_err show_resource(struct fc_ckan_request *request, struct page *p
     return err;
 }
 
+/* Writes a page of request->packages, the most recently changed first, as an array under `key`. */
 static enum fc_err write_recent(struct fc_ckan_request *request, const char *key, uint64_t start,
                                 uint64_t rows)
 {
@@ -362,7 +383,8 @@ static enum fc_err write_recent(struct fc_ckan_request *request, const char *key
     return err;
 }
 
-static enum fc_err list_names(struct fc_ckan_request *request, struct page *page)
+/* Answers a package_list that fits in one page. */
+static enum fc_err write_short_list(struct fc_ckan_request *request, struct page *page)
 {
     char name[FC_CKAN_ID_BYTES];
     page->start = request->offset;
@@ -427,9 +449,12 @@ enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request)
     return err;
 }
 
-/* Collects the ids of a long list for one time slice. Returns FC_E_AGAIN if there are more. An
- * entry that changes between slices gets a higher number, so it is never missed, but may be
- * collected twice. */
+/* Collects the ids of all packages for a package_list that exceeds one page. It works for one time
+ * slice, and returns FC_E_AGAIN if there are more.
+ *
+ * Packages are visited in the order of their document numbers in the search index. An entry that
+ * changes between slices gets a higher number, so it is never missed. It may be collected twice,
+ * and fc_ckan_write_long_list removes the duplicate. */
 static enum fc_err collect_ids(struct fc_ckan_request *request)
 {
     struct fc_ckan_index index;
@@ -443,6 +468,7 @@ static enum fc_err collect_ids(struct fc_ckan_request *request)
         request->id_count = request->next_doc = 0;
     }
 
+    /* fc_docs_up gets the next document number in the set, and fc_query_matches_from its entry. */
     uint32_t doc = 0;
     while (err == FC_OK && fc_docs_up(request->packages, request->next_doc, &doc, 1)) {
         if (fc_list_room(request->ids, request->id_count, request->id_cap))
@@ -474,7 +500,7 @@ enum fc_err fc_ckan_package_list(struct fc_ckan_request *request)
     if (request->limit == 0)
         request->limit = UINT64_MAX;
     if (request->limit <= FC_CKAN_ROWS_MAX || remaining <= FC_CKAN_ROWS_MAX)
-        return with_page(request, list_names);
+        return with_page(request, write_short_list);
     return collect_ids(request);
 }
 
