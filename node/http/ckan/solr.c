@@ -1,8 +1,13 @@
-/* A recursive descent parser, with one read_* function for each rule. A list is a sequence of
- * alternatives, which are clauses joined by OR. A clause has an optional sign and field name, and
- * then a value or a list in parentheses. The functions return NULL after recording an error.
+/* A recursive descent parser, with one read_* function for each rule of this grammar:
  *
- * Tests such as strchr(set, *parser->at) also match the end of the text, on purpose. */
+ * list = alternatives { ["AND"] alternatives }
+ * alternatives = clause { "OR" clause }
+ * clause = ["+" | "-" | "NOT"] [field ":"] (value | "(" list ")")
+ * value = word ["*"] | quoted | range
+ *
+ * The functions return NULL after recording an error. Their parameter `field` is the field for
+ * terms that name none. Tests such as strchr(set, *parser->at) also match the end of the text, on
+ * purpose. */
 #include "node/http/ckan/solr.h"
 
 #include <stdio.h>
@@ -16,8 +21,10 @@
 struct parser {
     struct fc_solr *solr;
     const char *text, *at;
-    char *out; /* the free part of solr->texts: a token takes at most twice its length */
-    unsigned nodes, depth;
+    /* The free part of solr->texts. It cannot overflow: even with its NUL, a copied token takes at
+     * most twice the bytes that it has in the query. */
+    char *out;
+    unsigned nodes, depth; /* the number of nodes in use, and of open parentheses */
 };
 
 /* Records the first error, and returns NULL. */
@@ -80,6 +87,8 @@ static const char *read_quoted(struct parser *parser)
     return value;
 }
 
+/* Reads one end of a range. For "*", an open end, bound->value stays NULL. Returns false if the
+ * bound is missing or invalid. */
 static bool read_bound(struct parser *parser, struct fc_solr_bound *bound)
 {
     if (accept_token(parser, "*"))
@@ -185,6 +194,7 @@ static struct fc_solr_node *read_alternatives(struct parser *parser, const char 
         last->next = next;
         last = next;
     }
+    /* A NULL `last` means an error, and a single clause needs no OR node. */
     if (!last || last == first)
         return last;
     if (has_sign)
@@ -200,14 +210,16 @@ static struct fc_solr_node *read_list(struct parser *parser, const char *field)
 {
     struct fc_solr_node *list = new_node(parser, FC_SOLR_AND), *last = NULL;
     while (list) {
-        bool joined = last && (accept_token(parser, "AND") || accept_token(parser, "&&"));
+        bool has_explicit_and = last && (accept_token(parser, "AND") || accept_token(parser, "&&"));
         parser->at += strspn(parser->at, BLANKS);
-        if (!joined && strchr(")", *parser->at))
+        /* The list ends at a closing parenthesis or at the end of the text, but not straight after
+         * AND. */
+        if (!has_explicit_and && strchr(")", *parser->at))
             break;
         struct fc_solr_node *next = read_alternatives(parser, field);
         if (!next)
             return NULL;
-        if (joined && (last->kind == FC_SOLR_OR || next->kind == FC_SOLR_OR))
+        if (has_explicit_and && (last->kind == FC_SOLR_OR || next->kind == FC_SOLR_OR))
             return fail(parser, "AND next to OR is ambiguous; add parentheses");
         if (last)
             last->next = next;

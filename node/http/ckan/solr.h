@@ -27,6 +27,8 @@ struct fc_solr_bound {
     bool included;
 };
 
+/* A node of the syntax tree. AND and OR have operands. The other kinds are "terms", which compare a
+ * field with a value or a range. */
 struct fc_solr_node {
     enum fc_solr_kind kind;
     bool negated;
@@ -34,7 +36,7 @@ struct fc_solr_node {
     const struct fc_solr_node *next;  /* the parent's next operand */
     const char *field;                /* "text" if none is given */
     const char *value;                /* without quotes and escapes */
-    struct fc_solr_bound low, high;
+    struct fc_solr_bound low, high;   /* only for FC_SOLR_RANGE */
 };
 
 /* A parsed query. The caller allocates it; it holds all nodes and strings, so there is nothing to
@@ -44,7 +46,7 @@ struct fc_solr {
     unsigned terms;
     char error[FC_SOLR_FAULT_BYTES];
     struct fc_solr_node nodes[FC_SOLR_NODES];
-    char texts[2 * FC_SOLR_BYTES_MAX + 2];
+    char texts[2 * FC_SOLR_BYTES_MAX + 2]; /* storage for the nodes' strings */
 };
 
 /* Parses a query; blank text becomes an AND without operands. On failure it returns false, and

@@ -32,10 +32,11 @@ static int64_t round_down(int64_t time_ms, int64_t step_ms)
     return time_ms - (time_ms % step_ms + step_ms) % step_ms;
 }
 
-/* Adds `count` years or months; a day that the new month lacks becomes its last. With `rounds`,
- * `count` is 0 and the time moves to the start of its year or month. Returns false outside the
- * years 1 to 9999. */
-static bool move_months(int64_t *time_ms, enum unit unit, int64_t count, bool rounds)
+/* Applies an operation whose unit is YEAR or MONTH. If `rounds` is set, `count` is 0 and the time
+ * moves back to the start of its year or month. Otherwise `count` units are added and the time of
+ * day is kept; 31 January plus one month is the last day of February. Returns false if the result
+ * is outside the years 1 to 9999. */
+static bool apply_calendar_operation(int64_t *time_ms, enum unit unit, int64_t count, bool rounds)
 {
     struct tm date;
     int64_t midnight_ms = round_down(*time_ms, unit_ms[DAY]);
@@ -88,7 +89,7 @@ static bool apply_operation(const char **at, int64_t *time_ms)
     if (unit == UNITS)
         return false;
     if (unit == YEAR || unit == MONTH)
-        return move_months(time_ms, unit, count, rounds);
+        return apply_calendar_operation(time_ms, unit, count, rounds);
     if (rounds)
         *time_ms = round_down(*time_ms, unit_ms[unit]);
     else
@@ -103,6 +104,7 @@ bool fc_solr_time(const char *text, int64_t now_ms, int64_t *time_ms)
     if (strncmp(text, "NOW", 3) == 0) {
         at += 3;
     } else {
+        /* The time runs up to and including its "Z", and the operations follow. */
         at += strcspn(text, "Z");
         if (*at == 'Z')
             at++;

@@ -7,15 +7,17 @@
 
 /* -- other entries ----------------------------------------------------------------------------- */
 
-/* References are resolved in the same feed only, so that no participant can redefine another's. */
+/* The context of the three callbacks below, through which the converter asks about other entries.
+ * References are resolved in the same feed only, so that no participant can redefine another's. */
 struct resolver {
     const struct fc_dsp_look *options;
     const struct fc_hash *participant;
-    const struct fc_entry *entry;
+    const struct fc_entry *entry; /* the entry that is being converted */
 };
 
-/* Reads the document of the entry whose key is `id`. Returns FC_E_MISSING if it is absent, not on
- * offer or damaged. */
+/* Reads the document of the entry whose key is `id`. Returns FC_E_MISSING if the entry is absent,
+ * damaged or not on offer. fc_dcat_http_shows tests the last of these: the entry must be active or
+ * deprecated, not hidden, and have its content at this node. */
 static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *content)
 {
     const struct resolver *resolver = ctx;
@@ -90,6 +92,8 @@ enum fc_err fc_dsp_convert_content(const struct fc_dsp_look *options,
     offer.entries = &entries;
     offer.services = options->services;
     offer.reason = options->reason;
+    /* So far, FC_DSP_DATASET means only that the entry may be a dataset. Writing it decides the
+     * outcome. */
     if (err == FC_OK && *outcome == FC_DSP_DATASET) {
         if (options->query && !fc_dsp_query_matches(options->query, &offer, options->filter_ns))
             *outcome = FC_DSP_OTHER;

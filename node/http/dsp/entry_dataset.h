@@ -7,31 +7,43 @@
 #include "node/http/server/readable.h"
 #include "store/core/replica/replica.h"
 
-/* The options of a conversion. Everything that they point to is borrowed. */
+/* The options for converting an entry to a dataset. Everything that they point to is borrowed. */
 struct fc_dsp_look {
     struct fc_replica *replica; /* the replica that has the entry */
-    /* For a restricted offer, the replicas that its references may lead to; otherwise NULL. */
+    /* Where to look for the entries that a restricted offer refers to: the public replica, and the
+     * decrypted offers that the client may read. If NULL, only `replica` is searched. */
     const struct fc_readable *readable;
     const struct fc_dsp_query *query; /* a filter that the dataset must match, or NULL */
-    struct fc_span default_policy;    /* from fc_interop_default_policy */
-    struct fc_dsp_services *services; /* collects services, or NULL */
-    bool root;    /* the dataset is a message of its own, not part of a catalogue */
+    /* The operator's policy for datasets that state none (fc_interop_default_policy). May be
+     * empty. */
+    struct fc_span default_policy;
+    /* Collects the data services that the dataset names. May be NULL. */
+    struct fc_dsp_services *services;
+    /* Set if the dataset is a whole response and not part of a catalogue. It then gets an
+     * "@context". */
+    bool root;
     char *reason; /* receives why the entry is not a dataset (FC_DSP_REASON_BYTES); may be NULL */
-    /* Returns whether a policy of this entry shares its identifier with another dataset's. `kept`
-     * means that a connector assigned the identifier, so that the offer keeps it whatever the
-     * answer. May be NULL. */
+    /* Called with the id of each of the entry's policies. Returns whether another dataset uses the
+     * same policy id, in which case the output must not use it as an offer id. `kept` is true if
+     * the id was assigned by the provider's connector (its Dataspace Protocol server); such an id
+     * is used whatever the callback returns. May be NULL. */
     bool (*shares)(void *ctx, const struct fc_entry *entry, const char *policy, bool kept);
     void *ctx; /* for `shares` */
-    /* Called for each entry in the same feed that the conversion looks up. May be NULL. */
+    /* Called whenever the conversion of `from` looks up another entry of the same feed, whose key
+     * hash is `to`. A cache learns from this which entries depend on which. May be NULL. */
     void (*refers)(void *ctx, const struct fc_entry *from, const struct fc_hash *to);
     void *refers_ctx;
-    uint64_t *parsed;    /* counts the bytes of documents that were parsed, or NULL */
-    uint64_t *filter_ns; /* counts the cost of `query`, and is required with one */
+    /* If not NULL, the size in bytes of each document that is parsed is added to this counter. */
+    uint64_t *parsed;
+    /* The estimated time of evaluating `query` is added to this counter. Required if `query` is
+     * set. */
+    uint64_t *filter_ns;
 };
 
-/* Classifies an entry, and appends its JSON to `out` if it is a matching dataset. `content`
- * receives the entry's content. An entry that is hidden, ended or without content is FC_DSP_OTHER.
- * Returns FC_E_NOMEM or the store's errors. */
+/* Reads an entry's document into `content`, and converts it. If the entry is a dataset and matches
+ * options->query, its JSON is appended to `out` and `*outcome` is FC_DSP_DATASET. Otherwise
+ * `*outcome` says why not. It is FC_DSP_OTHER for an entry that does not match, or is hidden, ended
+ * or without content. Returns FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_dsp_look_at(const struct fc_dsp_look *options,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry, struct fc_buf *content,

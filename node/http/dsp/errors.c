@@ -19,6 +19,7 @@ static void write_reason(struct fc_json *json, const char *type, const char *rea
 void fc_dsp_refuse(struct fc_http_call *call, unsigned status, const char *code, const char *format,
                    ...)
 {
+    /* The size allows for a reason that explains why an entry is withheld. */
     char reason[FC_WITHHELD_BYTES + 64];
     va_list args;
     va_start(args, format);
@@ -45,7 +46,9 @@ void fc_dsp_fault(struct fc_json *json, const char *detail)
 
 /* -- provider-only endpoints ------------------------------------------------------------------- */
 
-/* The protocol requires both process ids in the error; they are copied from the message. */
+/* Refuses a "process", which is the protocol's word for a negotiation or a transfer. The error must
+ * have the consumer's and the provider's id of the process. They are copied from the request, or
+ * replaced by a placeholder. */
 static void refuse_process(struct fc_http_call *call, const char *type, const char *reason)
 {
     static const char *const names[] = {"consumerPid", "providerPid"};

@@ -16,7 +16,8 @@ void fc_dsp_refuse_err(struct fc_http_call *call, enum fc_err err);
  * server itself sends. */
 void fc_dsp_fault(struct fc_json *json, const char *detail);
 
-/* Handlers that refuse operations which only a provider's connector supports. */
+/* Route handlers that answer 404 to a contract negotiation or a data transfer. This node only lists
+ * offers; those operations belong to the provider's own server, its "connector". */
 void fc_dsp_no_negotiation(struct fc_http_call *call);
 void fc_dsp_no_transfer(struct fc_http_call *call);
 

@@ -32,10 +32,11 @@ struct fc_dsp_tally {
     struct fc_hash participant;
     struct fc_feed_stamp stamp;  /* the state of the feed that the counts describe */
     unsigned bits;               /* there are 2^bits buckets */
-    struct bucket *buckets;      /* NULL until the tally is started */
+    struct bucket *buckets;      /* NULL until the first reset_tally */
     struct fc_cache_claim claim; /* reports the buckets' memory to the cache budget */
 };
 
+/* The tallies of one filter, one for each feed that has been scanned with it. */
 struct filter {
     struct fc_hash hash;
     uint64_t last_use;          /* 0 for a free slot */
@@ -46,7 +47,7 @@ struct filter {
 struct fc_dsp_tallies {
     struct filter filters[FC_DSP_TALLIES_KEPT], *selected;
     uint64_t last_use;       /* a counter that orders the filters' uses */
-    struct fc_buf takedowns; /* from fc_feed_stamp_takedowns, for the current commit */
+    struct fc_buf takedowns; /* the takedowns in force, as fc_feed_stamp_read needs them */
 };
 
 /* -- buckets ----------------------------------------------------------------------------------- */
@@ -70,13 +71,13 @@ struct fc_hash fc_dsp_tally_last_key(const struct fc_dsp_tally *tally, uint32_t 
     return key_hash;
 }
 
-uint32_t fc_dsp_tally_pass(const struct fc_dsp_tally *tally, uint32_t bucket, uint64_t datasets,
-                           uint64_t counts[FC_DSP_OUTCOMES])
+uint32_t fc_dsp_tally_pass(const struct fc_dsp_tally *tally, uint32_t bucket,
+                           uint64_t dataset_limit, uint64_t counts[FC_DSP_OUTCOMES])
 {
     uint64_t skipped = 0, no_policy = 0, foreign = 0, no_endpoint = 0;
     for (uint32_t size = fc_dsp_tally_size(tally); bucket < size; bucket++) {
         const struct bucket cached = tally->buckets[bucket];
-        if (!cached.counted || skipped + cached.datasets >= datasets)
+        if (!cached.counted || skipped + cached.datasets >= dataset_limit)
             break;
         skipped += cached.datasets;
         no_policy += cached.no_policy;
@@ -118,7 +119,7 @@ void fc_dsp_tally_refer(struct fc_dsp_tally *tally, const struct fc_hash *from,
 /* -- following a feed -------------------------------------------------------------------------- */
 
 /* Discards all counts, and allocates buckets for a feed with this many entries. */
-static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
+static enum fc_err reset_tally(struct fc_dsp_tally *tally, uint64_t entries)
 {
     free(tally->buckets);
     tally->bits = 0;
@@ -130,7 +131,8 @@ static enum fc_err start_tally(struct fc_dsp_tally *tally, uint64_t entries)
     return tally->buckets ? FC_OK : FC_E_NOMEM;
 }
 
-/* Which bucket refers to which is not recorded, so all that refer to any are invalidated. */
+/* Invalidates every bucket with an entry that depends on another entry. It cannot be more
+ * selective, because the tally does not record which bucket refers to which. */
 static void invalidate_referring(struct fc_dsp_tally *tally)
 {
     for (uint32_t i = 0; i < fc_dsp_tally_size(tally); i++) {
@@ -140,37 +142,40 @@ static void invalidate_referring(struct fc_dsp_tally *tally)
     }
 }
 
-static bool any_key(struct fc_span key)
+static bool accept_any_key(struct fc_span key)
 {
     (void)key;
     return true;
 }
 
-/* Invalidates the buckets of the changed entries, or of the deleted ones. Sets `*referred` if other
- * entries may depend on them. Returns FC_E_BOUND if there are so many that starting again is
- * cheaper. */
+/* Invalidates the buckets of the entries that were changed after tally->stamp or, if
+ * `lists_deletions` is set, of those that were deleted. Sets `*dependency_changed` if other entries
+ * may depend on one of them. Returns FC_E_BOUND after reading more rows than there are buckets,
+ * because resetting the tally is then cheaper. */
 static enum fc_err invalidate_changed(struct fc_dsp_tally *tally, struct fc_replica *replica,
-                                      bool deleted, bool *referred)
+                                      bool lists_deletions, bool *dependency_changed)
 {
     /* A scan without a key filter lists the deletions. */
     const struct fc_change_scan scan = {tally->participant, tally->stamp.version,
-                                        deleted ? NULL : any_key};
+                                        lists_deletions ? NULL : accept_any_key};
     struct fc_change_cursor cursor = {0};
     uint64_t rows = 0;
     while (rows <= fc_dsp_tally_size(tally)) {
         enum fc_err err = fc_change_scan_next(replica, &scan, &cursor, &rows);
-        /* FC_E_MISSING ends the scan. FC_E_AGAIN only means that it paused without finding a
-         * change. */
+        /* FC_E_MISSING ends the scan. FC_E_AGAIN only means that the scan paused without finding a
+         * change. The bucket at the cursor is then invalidated needlessly, which does no harm. */
         if (err != FC_OK && err != FC_E_AGAIN)
             return err == FC_E_MISSING ? FC_OK : err;
         struct bucket *bucket = &tally->buckets[fc_dsp_tally_bucket(tally, &cursor.key_hash)];
         bucket->counted = 0;
-        *referred = *referred || bucket->referred;
+        *dependency_changed = *dependency_changed || bucket->referred;
     }
     return FC_E_BOUND;
 }
 
-/* A content can go missing without a new version: when a takedown is lifted, or damage is found. */
+/* Invalidates the bucket of an entry whose content is not at this node. The scan for changes may
+ * not list such an entry, because content can go missing without a new version: when a takedown is
+ * lifted, or damage is found. */
 static enum fc_err invalidate_missing(void *ctx, const struct fc_hash *key_hash)
 {
     struct fc_dsp_tally *tally = ctx;
@@ -179,15 +184,16 @@ static enum fc_err invalidate_missing(void *ctx, const struct fc_hash *key_hash)
 }
 
 /* Invalidates what changed between `tally->stamp` and `now`. Returns FC_E_BOUND if the tally must
- * be started again. */
+ * be reset instead. */
 static enum fc_err apply_feed_changes(struct fc_dsp_tally *tally, struct fc_replica *replica,
                                       const struct fc_feed_stamp *now)
 {
     const struct fc_feed_stamp *before = &tally->stamp;
-    /* `missing` counts the feed's entries whose content is not at this node. Their own buckets are
-     * never counted, but other entries may refer to them, and contents arrive without a new
-     * version. */
-    bool referred = before->missing > 0 || now->missing > 0;
+    /* `missing` counts the feed's entries whose content is not at this node. Such content can
+     * arrive without a new version, so no scan for changes would show it. The buckets of those
+     * entries are never counted, but other entries may depend on them. So while any content is or
+     * was missing, assume that a dependency has changed. */
+    bool dependency_changed = before->missing > 0 || now->missing > 0;
 
     /* Start again if the changes cannot be listed, if hidden versions or takedowns have changed, or
      * if more contents are missing than there are buckets. */
@@ -198,13 +204,13 @@ static enum fc_err apply_feed_changes(struct fc_dsp_tally *tally, struct fc_repl
     }
 
     /* First the changed entries, then the deleted ones. */
-    enum fc_err err = invalidate_changed(tally, replica, false, &referred);
+    enum fc_err err = invalidate_changed(tally, replica, false, &dependency_changed);
     if (err == FC_OK)
-        err = invalidate_changed(tally, replica, true, &referred);
+        err = invalidate_changed(tally, replica, true, &dependency_changed);
     if (err == FC_OK && now->missing > 0)
         err = fc_derived_source_missing(replica, (uint32_t)now->generation, invalidate_missing,
                                         tally);
-    if (referred)
+    if (dependency_changed)
         invalidate_referring(tally);
     return err;
 }
@@ -298,7 +304,7 @@ enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replic
     if (fits)
         err = apply_feed_changes(tally, replica, &now);
     if (!fits || err == FC_E_BOUND)
-        err = start_tally(tally, feed->entries);
+        err = reset_tally(tally, feed->entries);
     tally->stamp = err == FC_OK ? now : (struct fc_feed_stamp){0};
     return err;
 }

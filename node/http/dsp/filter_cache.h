@@ -1,18 +1,22 @@
-/* Caches how many entries match a filter, so that a scan can skip to an offset without reading
- * them.
+/* Caches how many entries match a filter of the Dataspace Protocol, so that a request for a page at
+ * a large offset need not read all entries before that offset.
  *
- * Only converting an entry shows whether it is a matching dataset, so no index can say what lies at
- * an offset. A "tally" holds the results of one filter in one feed. It divides the feed into
- * buckets of a few entries, by the first bits of their key hashes, and counts the outcomes in each.
- * A change to an entry invalidates its bucket, and those of entries that may refer to it. A tally
- * takes one or two bytes per entry. Not thread-safe. */
+ * Only converting an entry shows its "outcome" (enum fc_dsp_outcome): whether it is a matching
+ * dataset, or why it is left out. So no index can say what lies at an offset. A "tally" holds the
+ * outcomes for one filter in one feed. It divides the feed into buckets of a few entries, by the
+ * first bits of their key hashes. A scan that has read a whole bucket stores how many entries had
+ * each outcome. The bucket is then "counted", and later scans can skip it.
+ *
+ * A change to an entry invalidates its bucket, and the buckets of entries that may refer to it. A
+ * tally takes one or two bytes per entry. Not thread-safe. */
 #ifndef FC_NODE_HTTP_DSP_FILTER_CACHE_H
 #define FC_NODE_HTTP_DSP_FILTER_CACHE_H
 
 #include "node/formats/dsp/dataset.h"
 #include "store/core/replica/replica.h"
 
-enum { FC_DSP_TALLIES_KEPT = 32 }; /* filters; the least recently used is dropped */
+/* The number of filters whose tallies are cached. The least recently used filter is dropped. */
+enum { FC_DSP_TALLIES_KEPT = 32 };
 
 struct fc_dsp_tallies; /* the cache, which owns all tallies */
 struct fc_dsp_tally;
@@ -21,8 +25,9 @@ struct fc_dsp_tally;
 struct fc_dsp_tallies *fc_dsp_tallies_create(void);
 void fc_dsp_tallies_destroy(struct fc_dsp_tallies *tallies); /* NULL is fine */
 
-/* Selects the filter with this hash. Call it again whenever the replica is at a new commit. Returns
- * FC_E_NOMEM or the store's errors. */
+/* Selects the filter for the following calls of fc_dsp_tallies_open. `filter` is the hash of its
+ * criteria. This function also reads the takedowns in force, so call it again whenever the replica
+ * is at a new commit. Returns FC_E_NOMEM or the store's errors. */
 FC_MUST_USE enum fc_err fc_dsp_tallies_use(struct fc_dsp_tallies *tallies,
                                            struct fc_replica *replica,
                                            const struct fc_hash *filter);
@@ -42,10 +47,11 @@ uint32_t fc_dsp_tally_bucket(const struct fc_dsp_tally *tally, const struct fc_h
 /* Returns the greatest possible key hash in a bucket. */
 struct fc_hash fc_dsp_tally_last_key(const struct fc_dsp_tally *tally, uint32_t bucket);
 
-/* Skips counted buckets from `bucket` on, as long as they hold fewer than `datasets` datasets
- * together, and adds their outcomes to `counts`. Returns the first bucket that it did not skip. */
-uint32_t fc_dsp_tally_pass(const struct fc_dsp_tally *tally, uint32_t bucket, uint64_t datasets,
-                           uint64_t counts[FC_DSP_OUTCOMES]);
+/* Skips buckets from `bucket` on, and adds their cached outcomes to `counts`. It stops at a bucket
+ * that is not counted, or that would bring the number of skipped datasets to `dataset_limit` or
+ * more. Returns the number of that bucket, or the number of buckets if it skipped them all. */
+uint32_t fc_dsp_tally_pass(const struct fc_dsp_tally *tally, uint32_t bucket,
+                           uint64_t dataset_limit, uint64_t counts[FC_DSP_OUTCOMES]);
 
 /* Whether the bucket has valid counts. */
 bool fc_dsp_tally_has(const struct fc_dsp_tally *tally, uint32_t bucket);
@@ -55,7 +61,8 @@ bool fc_dsp_tally_has(const struct fc_dsp_tally *tally, uint32_t bucket);
 void fc_dsp_tally_set(struct fc_dsp_tally *tally, uint32_t bucket,
                       const uint64_t counts[FC_DSP_OUTCOMES]);
 
-/* Records that the outcome of one entry depends on another, which need not exist. */
+/* Records that the outcome of the entry with the key hash `from` depends on the entry `to`, as a
+ * dataset's does on a service that it names. The entry `to` need not exist. */
 void fc_dsp_tally_refer(struct fc_dsp_tally *tally, const struct fc_hash *from,
                         const struct fc_hash *to);
 

@@ -16,19 +16,22 @@
 #include "store/util/ascii.h"
 #include "store/util/text/words.h"
 
-/* A compiled pattern is a table of bit masks over its positions. Each byte and each _ is a
- * position; a % is not. Rows 0 to 255 hold the positions that accept that byte, and these rows
- * follow. */
+/* A compiled pattern is a table whose rows are bit masks, with one bit for each position. Each
+ * literal byte and each _ is a position; a % is not. For b from 0 to 255, row b marks the positions
+ * at which the pattern has the byte b. The rows named here come after those. */
 enum {
-    ANY_ROW = 256, /* the positions that are _ */
-    RUN_ROW,       /* the positions that follow a % */
-    ASCII_ROW,     /* one row for each ASCII character, which includes _ and case folding */
-    ROWS = ASCII_ROW + 0x80,
+    UNDERSCORE_ROW = 256, /* the positions that are _ */
+    AFTER_PERCENT_ROW,    /* the positions that follow a % */
+    /* The first of 128 rows, one for each ASCII character. Each marks all positions that accept the
+     * character: those of the character itself, after folding, and those of every _. */
+    FIRST_ASCII_ROW,
+    ROWS = FIRST_ASCII_ROW + 0x80,
 };
 
 enum {
-    FOLDED_BYTES = 64,                         /* for one folded character */
-    POSITIONS = 12 * FC_DSP_PATTERN_BYTES_MAX, /* folding makes U+FDFA 11 times as long */
+    FOLDED_BYTES = 64, /* for one folded character */
+    /* The most positions in a pattern. Folding can make a character 11 times as long (U+FDFA). */
+    POSITIONS = 12 * FC_DSP_PATTERN_BYTES_MAX,
     STATE_WORDS = POSITIONS / 64 + 1,
 };
 
@@ -64,9 +67,9 @@ static void fill_ascii_rows(struct fc_dsp_like *like)
     const size_t words = like->words;
     for (uint32_t c = 0; c < 0x80; c++) {
         const size_t folded = like->fold && fc_ascii_upper(c) ? c + ('a' - 'A') : c;
-        uint64_t *row = like->rows + (ASCII_ROW + c) * words;
+        uint64_t *row = like->rows + (FIRST_ASCII_ROW + c) * words;
         for (size_t i = 0; i < words; i++)
-            row[i] = like->rows[folded * words + i] | like->rows[ANY_ROW * words + i];
+            row[i] = like->rows[folded * words + i] | like->rows[UNDERSCORE_ROW * words + i];
     }
 }
 
@@ -75,29 +78,33 @@ struct fc_dsp_like *fc_dsp_like_create(struct fc_span pattern, bool fold)
     uint16_t symbols[POSITIONS]; /* the row of each byte, _ and % in the pattern */
     char folded[FOLDED_BYTES];
     size_t count = 0, length = 0;
+    /* First translate the pattern to row numbers. `length` counts the positions, so it omits each
+     * %. */
     while (pattern.len > 0) {
         const uint8_t first = pattern.data[0];
         const struct fc_span bytes = next_character(&pattern, fold, folded);
         for (size_t i = 0; i < bytes.len && count < POSITIONS; i++) {
             if (first == '%') {
-                symbols[count++] = RUN_ROW;
+                symbols[count++] = AFTER_PERCENT_ROW;
             } else {
-                symbols[count++] = first == '_' ? ANY_ROW : bytes.data[i];
+                symbols[count++] = first == '_' ? UNDERSCORE_ROW : bytes.data[i];
                 length++;
             }
         }
     }
 
+    /* A mask needs one bit more than there are positions, for the complete match. */
     const size_t words = length / 64 + 1;
     struct fc_dsp_like *like = calloc(1, sizeof *like + ROWS * words * sizeof(uint64_t));
     if (!like)
         return NULL;
     *like = (struct fc_dsp_like){length, words, fold};
 
+    /* Then set each symbol's bit in its row. A % marks the position that follows it. */
     size_t position = 0;
     for (size_t i = 0; i < count; i++) {
         like->rows[symbols[i] * words + position / 64] |= 1ull << (position % 64);
-        if (symbols[i] != RUN_ROW)
+        if (symbols[i] != AFTER_PERCENT_ROW)
             position++;
     }
     fill_ascii_rows(like);
@@ -109,16 +116,18 @@ struct fc_dsp_like *fc_dsp_like_create(struct fc_span pattern, bool fold)
 static void like_step(const struct fc_dsp_like *like, size_t row, uint64_t *state, size_t words)
 {
     const uint64_t *accepts = like->rows + row * like->words;
-    const uint64_t *runs = like->rows + RUN_ROW * like->words;
+    const uint64_t *after_percent = like->rows + AFTER_PERCENT_ROW * like->words;
     for (uint64_t i = 0, carry = 0; i < words; i++) {
         const uint64_t moved = state[i] & accepts[i];
-        state[i] = moved << 1 | carry | (state[i] & runs[i]);
+        state[i] = moved << 1 | carry | (state[i] & after_percent[i]);
         carry = moved >> 63;
     }
 }
 
-/* Advances the state over a character beyond ASCII, and returns the cost. It matches one _, or else
- * byte by byte: "ß" is like "_" and "ss". */
+/* Consumes a character beyond ASCII, advances the state, and returns the estimated cost. The
+ * character can match in two ways: as a whole against one _, or byte by byte against literal bytes.
+ * With folding, "ß" thus matches both "_" and "ss". The new state is the union of the two
+ * results. */
 static size_t step_non_ascii(const struct fc_dsp_like *like, struct fc_span *text, uint64_t *state,
                              size_t words)
 {
@@ -126,7 +135,7 @@ static size_t step_non_ascii(const struct fc_dsp_like *like, struct fc_span *tex
     uint64_t as_one_character[STATE_WORDS];
     const struct fc_span bytes = next_character(text, like->fold, folded);
     memcpy(as_one_character, state, words * sizeof *state);
-    like_step(like, ANY_ROW, as_one_character, words);
+    like_step(like, UNDERSCORE_ROW, as_one_character, words);
     for (size_t i = 0; i < bytes.len; i++)
         like_step(like, bytes.data[i], state, words);
     for (size_t i = 0; i < words; i++)
@@ -137,31 +146,34 @@ static size_t step_non_ascii(const struct fc_dsp_like *like, struct fc_span *tex
 bool fc_dsp_like_matches(const struct fc_dsp_like *like, struct fc_span text, uint64_t *cost_ns)
 {
     uint64_t state[STATE_WORDS];
-    const size_t last = like->words - 1;
-    const uint64_t *runs = like->rows + RUN_ROW * like->words;
-    const uint64_t end_bit = 1ull << (like->length % 64); /* in the last word: all has matched */
-    size_t words = 1;                                     /* the state's words that are in use */
+    const size_t last_word = like->words - 1;
+    const uint64_t *after_percent = like->rows + AFTER_PERCENT_ROW * like->words;
+    /* This bit, in the last word, says that the whole pattern has matched. */
+    const uint64_t end_bit = 1ull << (like->length % 64);
+    /* The higher words of the state are still zero, and need not be advanced. */
+    size_t active_words = 1;
     memset(state, 0, like->words * sizeof *state);
     state[0] = 1;
 
     while (text.len > 0) {
-        if (words == 1 && state[0] == 0)
+        if (active_words == 1 && state[0] == 0)
             break; /* no partial match is left */
-        if (state[last] & runs[last] & end_bit)
+        if (state[last_word] & after_percent[last_word] & end_bit)
             break; /* a final % matches the rest */
 
-        /* A round advances by at most 64 positions, so one more word is enough. */
-        if (words <= last && state[words - 1] != 0)
-            words++;
+        /* One pass of this loop consumes a character beyond ASCII, or up to 64 ASCII characters. It
+         * moves a bit by at most 64 positions, so activating one more word is enough. */
+        if (active_words <= last_word && state[active_words - 1] != 0)
+            active_words++;
         if (text.data[0] >= 0x80) {
-            *cost_ns += step_non_ascii(like, &text, state, words);
+            *cost_ns += step_non_ascii(like, &text, state, active_words);
             continue;
         }
         size_t len = 0;
         for (; len < text.len && len < 64 && text.data[len] < 0x80; len++)
-            like_step(like, ASCII_ROW + text.data[len], state, words);
-        *cost_ns += len * words * STEP_NS;
+            like_step(like, FIRST_ASCII_ROW + text.data[len], state, active_words);
+        *cost_ns += len * active_words * STEP_NS;
         text = fc_span_from(text, len);
     }
-    return (state[last] & end_bit) != 0;
+    return (state[last_word] & end_bit) != 0;
 }
