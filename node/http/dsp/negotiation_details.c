@@ -14,7 +14,8 @@
 #include "store/rdf/graph/strict.h"
 #include "store/util/url.h"
 
-/* A value's string, or the id that it references. */
+/* Returns a JSON-LD value as text: a string itself, or an object's "@id" or "@value". Of an array
+ * it takes the first item. Returns NULL if there is no text. */
 static const char *text_of(const struct fc_json_value *value)
 {
     value = fc_dsp_item(value, 0);
@@ -35,14 +36,16 @@ static struct fc_span publisher_did(struct fc_replica *replica, const struct fc_
     return fc_span_begins(url, fc_span_str("did:")) ? url : fc_span(NULL, 0);
 }
 
-static const char *stated_participant(const struct fc_document *document)
+/* Returns the participantId property of the dataset that the document describes, or NULL. */
+static const char *stated_participant_id(const struct fc_document *document)
 {
     return fc_stmt_text(fc_stmt_values_named(document->about.node, "participantId"));
 }
 
-/* A credential's issuer may only vouch for the offer. It counts as the provider only if it is the
- * did:web of the provider's whole domain. */
-static const char *issuing_provider(const struct fc_document *document)
+/* Returns a credential's issuer if the issuer is the provider, and otherwise NULL. An issuer may be
+ * a third party that merely vouches for the offer. So it counts only if it is the did:web of the
+ * provider's host, such as did:web:example.org for https://example.org/about. */
+static const char *issuer_if_provider(const struct fc_document *document)
 {
     static const char method[] = "did:web:";
     const char *issuer = document->issuer;
@@ -58,13 +61,14 @@ static const char *issuing_provider(const struct fc_document *document)
  * 2. The first DID among the offer's assigner, the provider and the credential's issuer.
  * 3. `publisher`, the DID of the participant that published the entry.
  * 4. The first name in 2, even though it is no DID. */
-static struct fc_span participant_of(const struct fc_json_value *dataset,
-                                     const struct fc_document *document, struct fc_span publisher)
+static struct fc_span choose_participant_id(const struct fc_json_value *dataset,
+                                            const struct fc_document *document,
+                                            struct fc_span publisher)
 {
     const struct fc_json_value *offer = fc_dsp_item(fc_json_get(dataset, "hasPolicy"), 0);
-    const char *stated = stated_participant(document);
+    const char *stated = stated_participant_id(document);
     const char *names[] = {text_of(fc_json_get(offer, "assigner")), document->provider,
-                           issuing_provider(document)};
+                           issuer_if_provider(document)};
     const size_t count = sizeof names / sizeof names[0];
     if (stated)
         return fc_span_str(stated);
@@ -83,17 +87,20 @@ static struct fc_span participant_of(const struct fc_json_value *dataset,
 
 /* -- asset id ---------------------------------------------------------------------------------- */
 
-/* Returns the id by which the provider's connector knows the asset. For a credential, that is its
- * subject's id, not its own. */
-static const char *asset_of(const struct fc_json_value *dataset, const struct fc_document *document)
+/* Returns the id by which the provider's connector knows the asset. This is normally the dataset's
+ * "@id". But a credential's entry key is the id of the credential, while the asset is the
+ * credential's subject. So if "@id" is just the key, written as a valid IRI, and the document has a
+ * subject, the subject is returned. */
+static const char *choose_asset_id(const struct fc_json_value *dataset,
+                                   const struct fc_document *document)
 {
     const char *id = fc_json_get_text(dataset, "@id");
     struct fc_buf iri_buf = {0};
-    const bool is_key =
+    const bool id_is_entry_key =
         document->key && document->subject && id &&
         fc_span_eq(fc_span_str(id), fc_iri_strict(fc_span_str(document->key), &iri_buf));
     fc_buf_finish(&iri_buf);
-    return is_key ? document->subject : id;
+    return id_is_entry_key ? document->subject : id;
 }
 
 /* -- connector URL ----------------------------------------------------------------------------- */
@@ -109,13 +116,13 @@ static const char *first_endpoint(const struct fc_json_value *dataset)
     return endpoint;
 }
 
-/* Whether the dataset came from a connector: only connectors state a participantId, or use offer
- * ids that are not IRIs. */
+/* Whether the dataset came from a connector. Only connectors state a participantId, or use offer
+ * ids that are not IRIs. fc_dsp_upstream_is_key is the test for an IRI. */
 static bool is_from_connector(const struct fc_json_value *dataset,
                               const struct fc_document *document)
 {
     const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")), document->about.offer_id};
-    if (stated_participant(document))
+    if (stated_participant_id(document))
         return true;
     for (size_t i = 0; i < sizeof offers / sizeof offers[0]; i++)
         if (offers[i] && !fc_dsp_upstream_is_key(offers[i]))
@@ -126,8 +133,8 @@ static bool is_from_connector(const struct fc_json_value *dataset,
 /* Returns the connector's URL, or NULL. The dataset must have a service endpoint. A connector that
  * the document names is preferred; the endpoint itself counts only if the dataset came from a
  * connector. */
-static const char *connector_of(const struct fc_json_value *dataset,
-                                const struct fc_document *document)
+static const char *choose_connector_url(const struct fc_json_value *dataset,
+                                        const struct fc_document *document)
 {
     const char *endpoint = first_endpoint(dataset);
     if (!endpoint)
@@ -144,15 +151,15 @@ static enum fc_err write_details(const struct fc_json_value *dataset,
                                  struct fc_buf *out)
 {
     const struct fc_json_value *offers = fc_json_get(dataset, "hasPolicy");
-    const char *connector = connector_of(dataset, document);
-    const struct fc_span participant = participant_of(dataset, document, publisher);
+    const char *connector = choose_connector_url(dataset, document);
+    const struct fc_span participant = choose_participant_id(dataset, document, publisher);
     if (!connector)
         return FC_OK;
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "connector", connector);
     fc_show_span_json(json, "participant_id", participant);
-    fc_json_text(json, "asset_id", asset_of(dataset, document));
+    fc_json_text(json, "asset_id", choose_asset_id(dataset, document));
     fc_json_array(json, "offer_ids");
     for (size_t i = 0; i < fc_json_count(offers); i++)
         fc_json_text(json, NULL, fc_json_get_text(fc_json_at(offers, i), "@id"));
@@ -167,17 +174,19 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_reada
                                struct fc_replica *from, const struct fc_hash *participant,
                                const struct fc_entry *entry, struct fc_buf *out)
 {
+    /* The conversion uses `sharing` to detect policy ids that several datasets share. */
     struct fc_dsp_sharing sharing = {.index = fc_interop_policy_index(interop),
                                      .until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US};
-    struct fc_buf content = {0}, text = {0};
+    struct fc_buf content = {0}, dataset_json = {0};
     struct fc_json_value *dataset = NULL;
     struct fc_document document = {.key = NULL};
     fc_dsp_sharing_use(&sharing, readable);
-    enum fc_err err = fc_dsp_dataset_of(&sharing, from, participant, entry, &content, &text);
+    enum fc_err err =
+        fc_dsp_dataset_of(&sharing, from, participant, entry, &content, &dataset_json);
     fc_dsp_sharing_finish(&sharing);
 
     if (err == FC_OK)
-        err = fc_json_parse(fc_buf_span(&text), &dataset, NULL);
+        err = fc_json_parse(fc_buf_span(&dataset_json), &dataset, NULL);
     if (err == FC_OK)
         err = fc_document_describe(fc_buf_span(&content), &document, NULL);
     if (err == FC_OK)
@@ -186,7 +195,7 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_reada
     fc_document_finish(&document);
     fc_json_free(dataset);
     fc_buf_finish(&content);
-    fc_buf_finish(&text);
+    fc_buf_finish(&dataset_json);
     /* FC_E_MISSING means that the entry is not a protocol dataset. */
     return err == FC_E_MISSING ? FC_OK : err;
 }

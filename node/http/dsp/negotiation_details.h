@@ -1,18 +1,21 @@
-/* Negotiation details: the values that a buyer's connector needs to negotiate for an entry, namely
- * the provider's connector URL and its participant, asset and offer ids. */
+/* The values that a buyer needs to negotiate a contract for an entry. In the Dataspace Protocol,
+ * buyer and provider each run a server called a "connector". The buyer's connector must be given
+ * the URL of the provider's, and the ids by which that knows the provider, the dataset ("asset")
+ * and its policies ("offers"). */
 #ifndef FC_NODE_HTTP_DSP_NEGOTIATION_DETAILS_H
 #define FC_NODE_HTTP_DSP_NEGOTIATION_DETAILS_H
 
 #include "node/http/interop/interop.h"
 #include "node/http/server/readable.h"
 
-/* Appends a JSON object with "connector" (the protocol endpoint), "participant_id" (null if
- * unknown), "asset_id" and "offer_ids". Appends nothing if the entry is not a protocol dataset, has
- * no offer of its own, or names no connector. `from` is the replica in `readable` that has the
- * entry. Returns FC_E_NOMEM or the store's errors.
+/* Appends a JSON object with "connector" (the URL), "participant_id" (null if unknown), "asset_id"
+ * and "offer_ids". Appends nothing if the entry is not a protocol dataset, states no policy of its
+ * own, or names no connector. `readable` holds the replicas that the client may read, and `from` is
+ * the one that has the entry. Returns FC_E_NOMEM or the store's errors.
  *
- * It never waits: until all policies of a large catalogue have been indexed, an offer may have the
- * id of a shared policy (node/http/dsp/shared_policy_ids.h). */
+ * A policy id that several datasets share is normally not used as an offer id
+ * (node/http/dsp/shared_policy_ids.h). This function does not wait for the index that detects such
+ * ids. So while a large catalogue is still being indexed, "offer_ids" may contain one. */
 FC_MUST_USE enum fc_err fc_dsp_negotiation(struct fc_interop *interop,
                                            const struct fc_readable *readable,
                                            struct fc_replica *from,

@@ -13,7 +13,9 @@
 
 #include "store/util/crypto.h"
 
-enum { DEPTH_MAX = 2 }; /* object nesting: policies, also inside a "@set" */
+/* How deep in objects an id is still reported. A policy is at depth 1, or at depth 2 if it is
+ * wrapped in {"@set": [...]}. */
+enum { DEPTH_MAX = 2 };
 
 /* -- names ------------------------------------------------------------------------------------- */
 
@@ -80,11 +82,12 @@ static struct fc_span read_string(struct scanner *scanner)
     return fc_span(scanner->text.data + start, end - start);
 }
 
-/* Reports the forms that an id may stand for. "ex:1" could be a full IRI or a prefixed name, so it
- * gets both. */
+/* Reports the forms that an id may stand for. A full IRI is reported by its whole text, and an id
+ * without a colon, which is relative, by its suffix. "ex:1" could be a full IRI or a prefixed name,
+ * so it is reported by both. */
 static void report_id(struct scanner *scanner, struct fc_span id)
 {
-    bool iri = memmem(id.data, id.len, "://", 3) || fc_span_begins(id, fc_span_str("urn:"));
+    bool is_full_iri = memmem(id.data, id.len, "://", 3) || fc_span_begins(id, fc_span_str("urn:"));
     scanner->found_escape = scanner->found_escape || memchr(id.data, '\\', id.len);
     if (fc_span_begins(id, fc_span_str("_:"))) {
         scanner->found_blank_node = true;
@@ -92,7 +95,7 @@ static void report_id(struct scanner *scanner, struct fc_span id)
     }
     if (memchr(id.data, ':', id.len))
         scanner->each(scanner->ctx, hash_full_id(id));
-    if (!iri)
+    if (!is_full_iri)
         scanner->each(scanner->ctx, hash_suffix(id));
 }
 
@@ -138,9 +141,11 @@ static void read_policies(struct scanner *scanner)
 
 /* -- documents --------------------------------------------------------------------------------- */
 
-/* Whether the document is a JWT, or contains one with a payload. A JWT starts with "eyJ", and one
- * with ".." is only a detached signature. */
-static bool contains_jwt(struct fc_span document)
+/* Whether the document may be or contain a JWT with a payload. That is assumed if it does not begin
+ * like JSON, mentions a "+jwt" media type, or has a string that starts with "eyJ", which is the
+ * start of a JSON object in Base64. A string with ".." does not count: it is a detached signature,
+ * whose payload is empty. */
+static bool may_contain_jwt(struct fc_span document)
 {
     static const char start[] = "\"eyJ";
     struct scanner scanner = {.text = document};
@@ -169,7 +174,8 @@ static bool skip_past(struct scanner *scanner, const char *text)
     return true;
 }
 
-/* Advances to the value of the next member whose name has this suffix. */
+/* Advances to the value of the next member whose name ends in `suffix`, which includes the closing
+ * quote. Returns false if there is none. */
 static bool find_member(struct scanner *scanner, const char *suffix)
 {
     while (skip_past(scanner, suffix)) {
@@ -196,7 +202,7 @@ static bool is_known_context(struct fc_span url)
 
 /* Scans the value of "@context" for an unfamiliar URL. Only strings outside objects are URLs of
  * remote contexts; an object is an inline context. */
-static bool names_foreign_context(struct scanner *scanner)
+static bool names_unknown_context(struct scanner *scanner)
 {
     int object_depth = 0, array_depth = 0;
     do {
@@ -223,14 +229,15 @@ static bool names_foreign_context(struct scanner *scanner)
 bool fc_dsp_has_foreign_context(struct fc_span document)
 {
     struct scanner scanner = {.text = document};
-    bool foreign = false;
-    while (!foreign && find_member(&scanner, "\"@context\""))
-        foreign = names_foreign_context(&scanner);
-    return foreign || fc_span_contains(document, "\"@import\"");
+    bool unknown = false;
+    while (!unknown && find_member(&scanner, "\"@context\""))
+        unknown = names_unknown_context(&scanner);
+    return unknown || fc_span_contains(document, "\"@import\"");
 }
 
-/* Whether a string with this suffix occurs as a value, as it does where a context defines a term.
- * `is_harmless` gets the text before the suffix, and can dismiss the occurrence. */
+/* Whether a string that ends in `suffix` occurs as a value, that is, without a colon after it. A
+ * context defines an alias in this way, as in "terms": "odrl:hasPolicy". `is_harmless` receives all
+ * text before the suffix, and returns true if that occurrence is to be ignored. */
 static bool has_value_ending(struct fc_span document, const char *suffix,
                              bool (*is_harmless)(struct fc_span))
 {
@@ -244,8 +251,9 @@ static bool has_value_ending(struct fc_span document, const char *suffix,
     return false;
 }
 
-/* `before` is the text before a value's final "olicy". Only a value that names a policy property
- * can define an alias, as in "terms": "odrl:hasPolicy". Classes and ids cannot. */
+/* `before` is the text before a value's final "olicy". Returns true unless the value ends in
+ * "hasPolicy", "servicePolicy" or ":policy". Other values, such as the class "odrl:Policy", do not
+ * define an alias for a policy property. */
 static bool is_not_policy_property(struct fc_span before)
 {
     return !fc_span_ends(before, "hasP") && !fc_span_ends(before, "serviceP") &&
@@ -254,7 +262,7 @@ static bool is_not_policy_property(struct fc_span before)
 
 /* `before` is the text before the value "@id". These uses are harmless: "@type": "@id", which is
  * type coercion, and the aliases "id" and "uid", which is_id_key knows. */
-static bool is_usual_id(struct fc_span before)
+static bool is_harmless_id_use(struct fc_span before)
 {
     while (before.len > 0 && memchr(": \t\r\n", before.data[before.len - 1], 5))
         before.len--;
@@ -266,21 +274,22 @@ static bool is_usual_id(struct fc_span before)
 static bool has_aliases(struct fc_span document)
 {
     return has_value_ending(document, "olicy\"", is_not_policy_property) ||
-           has_value_ending(document, "\"@id\"", is_usual_id) ||
+           has_value_ending(document, "\"@id\"", is_harmless_id_use) ||
            fc_dsp_has_foreign_context(document);
 }
 
 bool fc_policy_id_scan(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)
 {
     struct scanner scanner = {.text = document, .each = each, .ctx = ctx};
-    if (contains_jwt(document) || has_aliases(document))
+    if (may_contain_jwt(document) || has_aliases(document))
         return false;
     while (!scanner.found_escape &&
            find_member(&scanner, "olicy\"")) /* hasPolicy, servicePolicy, policy */
         read_policies(&scanner);
 
-    /* An import writes policies as blank nodes next to the dataset, with their upstream ids as uid.
-     */
+    /* A reference such as "_:b0" points to a policy elsewhere in the document. fedcat's import
+     * writes policies in this way, and keeps their original id as "uid". So report every "uid" in
+     * the document. */
     if (scanner.found_blank_node) {
         scanner.at = 0;
         while (!scanner.found_escape && find_member(&scanner, "uid\""))

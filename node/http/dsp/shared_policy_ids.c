@@ -1,10 +1,12 @@
-/* A name index maps hashes of policy ids to candidate entries. An id has two hashes, or "forms"
+/* The index maps hashes of policy ids to candidate entries. An id has two hashes, or "forms"
  * (policy_id_scan.h): forms[0] is of the whole id, and forms[1] of its last segment, which finds
  * the documents that abbreviate it.
  *
  * The index may be stale or match by accident, so each candidate is verified. To learn an entry's
- * real policy ids, it is converted to a dataset, which calls the `shares` callback for each id. The
- * callbacks used for that only observe the ids, and the output is discarded. */
+ * real policy ids, this file converts the entry to a dataset, with fc_dsp_look_at or
+ * fc_dsp_convert_content. Their options, a struct fc_dsp_look, have a callback `shares` that is
+ * called for each policy id. The callbacks used for this purpose only observe the ids and return
+ * false, and the converted dataset is discarded. */
 #include "node/http/dsp/shared_policy_ids.h"
 
 #include <string.h>
@@ -14,8 +16,9 @@
 
 enum { LOOKS_MAX = 64 }; /* candidates to verify for one form of an id */
 
-/* Matches "<key>#policy" and "<key>/policy", but no other path: <key>/1 may be another dataset. */
-static bool is_named_after(const char *policy, struct fc_span key)
+/* Whether a policy id is the entry's key plus exactly one segment, such as "<key>#policy" or
+ * "<key>/policy". "<key>/1/policy" does not count, because "<key>/1" may be another dataset. */
+static bool is_derived_from_key(const char *policy, struct fc_span key)
 {
     size_t len = strlen(policy);
     return len > key.len + 1 && memcmp(policy, key.data, key.len) == 0 &&
@@ -75,10 +78,13 @@ enum fc_err fc_dsp_sharing_update(struct fc_dsp_sharing *sharing)
 
 /* -- look-up ----------------------------------------------------------------------------------- */
 
+/* The search for another dataset that has the policy id `policy`. */
 struct search {
     const struct fc_dsp_sharing *sharing;
     const char *policy;
-    bool entry_has_policy, found; /* `found`: a dataset with the policy has been found */
+    /* `entry_has_policy` is about the candidate that is being verified. `found` is set once such a
+     * candidate also turns out to be a dataset. */
+    bool entry_has_policy, found;
 };
 
 /* A `shares` callback that notes whether the candidate has the policy id that is sought. */
@@ -107,27 +113,31 @@ static enum fc_err verify_candidate(void *ctx, const struct fc_hash *participant
     return err;
 }
 
-/* Checks the entries indexed under this form, except those with the key `own_key`: the same key
- * means the same dataset, whoever publishes it. Returns the number checked. */
+/* Verifies the entries that are indexed under `form`, until one sets search->found. Returns how
+ * many it has verified, which is at most LOOKS_MAX.
+ *
+ * The index identifies a key by the first 8 bytes of its hash. Entries with `own_key_prefix` are
+ * skipped, because the same key means the same dataset, whoever publishes it. A repetition of the
+ * last candidate's key is skipped too. */
 static unsigned verify_candidates(struct search *search, struct fc_dsp_sharing *sharing,
-                                  uint64_t own_key, uint64_t form)
+                                  uint64_t own_key_prefix, uint64_t form)
 {
     struct fc_name_index_candidate candidate;
-    uint64_t previous_key = own_key;
+    uint64_t last_checked_prefix = own_key_prefix;
     unsigned checked = 0;
     uint32_t cursor = 0;
     while (!search->found && sharing->err == FC_OK && checked < LOOKS_MAX) {
         if (!fc_name_index_next(sharing->index, form, &cursor, &candidate))
             break;
-        if (candidate.key_prefix != own_key && candidate.key_prefix != previous_key) {
+        if (candidate.key_prefix != own_key_prefix && candidate.key_prefix != last_checked_prefix) {
             sharing->err = fc_name_index_read_candidate(sharing->replica, &candidate,
                                                         verify_candidate, search);
-            previous_key = candidate.key_prefix;
+            last_checked_prefix = candidate.key_prefix;
             checked++;
         }
     }
     if (search->found)
-        sharing->last_shared_key = previous_key;
+        sharing->last_shared_key = last_checked_prefix;
     return checked;
 }
 
@@ -137,14 +147,15 @@ static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *ent
                       const char *policy)
 {
     struct search search = {.sharing = sharing, .policy = policy};
-    uint64_t own_key = fc_get_be64(entry->key_hash.b), forms[FC_POLICY_ID_FORMS];
+    uint64_t own_key_prefix = fc_get_be64(entry->key_hash.b), forms[FC_POLICY_ID_FORMS];
     fc_policy_id_forms(fc_span_str(policy), forms);
-    if (sharing->last_shared_id == forms[0] && sharing->last_shared_key != own_key)
+    /* The last search may already have found this id in a dataset other than this one. */
+    if (sharing->last_shared_id == forms[0] && sharing->last_shared_key != own_key_prefix)
         return true;
 
-    bool hit_limit = verify_candidates(&search, sharing, own_key, forms[0]) == LOOKS_MAX;
+    bool hit_limit = verify_candidates(&search, sharing, own_key_prefix, forms[0]) == LOOKS_MAX;
     if (!search.found && !hit_limit)
-        verify_candidates(&search, sharing, own_key, forms[1]);
+        verify_candidates(&search, sharing, own_key_prefix, forms[1]);
     if (search.found)
         sharing->last_shared_id = forms[0];
     return search.found || hit_limit;
@@ -153,10 +164,10 @@ static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *ent
 bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
 {
     struct fc_dsp_sharing *sharing = ctx;
-    if (kept || !sharing->index || sharing->err != FC_OK || is_named_after(policy, entry->key))
+    if (kept || !sharing->index || sharing->err != FC_OK || is_derived_from_key(policy, entry->key))
         return false;
-    /* Update the index on first use. If time runs out (FC_E_AGAIN), a request that cannot wait uses
-     * the partial index. */
+    /* Update the index on first use; `read` says that it is ready. If time runs out (FC_E_AGAIN), a
+     * request that cannot wait uses the partial index. */
     if (!sharing->read) {
         enum fc_err err = fc_dsp_sharing_update(sharing);
         sharing->read = err == FC_OK || (err == FC_E_AGAIN && !sharing->waits);
@@ -189,7 +200,7 @@ bool fc_dsp_restricted_shares(void *ctx, const struct fc_entry *entry, const cha
                               bool kept)
 {
     struct fc_dsp_sharing *sharing = ctx;
-    if (kept || !sharing->index || is_named_after(policy, entry->key))
+    if (kept || !sharing->index || is_derived_from_key(policy, entry->key))
         return false;
     bool shared = fc_dsp_shares(sharing, entry, policy, kept);
     for (size_t i = 0; i < sharing->view_count && !shared && sharing->err == FC_OK; i++)
