@@ -1,9 +1,11 @@
 /* Evaluates the criteria of a filter (query.h) against an offer, in time linear in the offer's
- * size. The functions add an estimate of their work, in nanoseconds, to a running cost.
+ * size. The functions add an estimate of their work, in nanoseconds, to a running cost. The factors
+ * in those sums are rough; they serve to limit the work that a request may cause.
  *
- * A criterion has a left operand, an operator and a right operand, as in: name like "%water%".
- * `rights` are the values of the right operand, and `numbers` those of them that are numeric. The
- * left operand says where to look in the offer, in one or both of two ways:
+ * A criterion has a left operand, an operator and a right operand, as in: name like "%water%". In
+ * struct fc_dsp_criterion, `rights` are the values of the right operand, and `numbers` those of
+ * them that are numeric. The left operand says where to look in the offer, with one or both of
+ * these members:
  * - `field` is a property that is extracted from every document, whatever its vocabulary.
  * - `way` is a path through the document, or NULL. It has one property IRI per line, and may end
  *   with "@id", "@type" or "@value".
@@ -26,12 +28,14 @@ enum { VALUE_NS = 100, NUMBER_BYTE_NS = 3, SCAN_BYTE_NS = 2 };
 /* The estimated cost of parsing a document: a fixed part, and one for each byte. */
 enum { PARSE_NS = 10000, PARSE_BYTE_NS = 20 };
 
+/* The state of testing one offer, criterion by criterion. */
 struct matcher {
     const struct fc_dsp_criterion *criterion;
     uint64_t *cost_ns;
-    /* for each node of the document, the `number` of the last criterion that it failed */
+    /* A cache of failures, indexed by the number of a node in the document's graph. Each item is
+     * the number of the last criterion that the node failed, or 0. */
     uint8_t *failed_criterion;
-    uint8_t number; /* of `criterion`, counted from 1 */
+    uint8_t number; /* the position of `criterion` in the query, counted from 1 */
 };
 
 /* -- values ------------------------------------------------------------------------------------ */
@@ -49,11 +53,14 @@ static int compare_numbers(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
+/* Precomputes what matching needs: the compiled patterns for "like" and "ilike", and otherwise the
+ * right operand's values in sorted order, for binary search. */
 enum fc_err fc_dsp_criterion_prepare(struct fc_dsp_criterion *criterion)
 {
     if (criterion->op == FC_DSP_LIKE || criterion->op == FC_DSP_ILIKE) {
         const char *pattern = criterion->rights[0];
-        /* For the prefilter, a looser pattern with only the ASCII words: "a-b" becomes "%a%b%". */
+        /* `words` is a looser pattern, which may_contain_pattern tries on a document's raw bytes.
+         * It keeps only ASCII letters and digits: "a-b" becomes "%a%b%". */
         char words[FC_DSP_PATTERN_BYTES_MAX + 2] = "%";
         size_t len = 1;
         for (const char *c = pattern; *c; c++)
@@ -105,7 +112,7 @@ static bool text_matches(const struct matcher *matcher, const char *value, bool 
     switch (criterion->op) {
     case FC_DSP_EQUAL:
     case FC_DSP_NOT_EQUAL: /* negated by the caller */
-    case FC_DSP_CONTAINS:
+    case FC_DSP_CONTAINS:  /* asks whether a list has an item, not for a substring */
     case FC_DSP_IN:
     case FC_DSP_NOT_IN:
         return is_in(criterion, value, is_json_number);
@@ -135,7 +142,7 @@ static bool any_text_matches(const struct matcher *matcher, char *const *values,
 /* -- matching the document --------------------------------------------------------------------- */
 
 /* The rest of the path if it begins with this step, else NULL. */
-static const char *after_step(const char *path, const char *name)
+static const char *skip_path_step(const char *path, const char *name)
 {
     if (!name)
         return NULL;
@@ -166,7 +173,7 @@ static bool value_matches(const struct matcher *matcher, const struct fc_dsp_val
 {
     if (value->kind == FC_DSP_LIST)
         return any_value_matches(matcher, value->items, path);
-    if (after_step(path, "@type"))
+    if (skip_path_step(path, "@type"))
         return any_value_matches(matcher, value->types, "");
     /* At the end of the path, test a node's id or a string, or else the raw JSON of a number or
      * boolean. */
@@ -179,14 +186,15 @@ static bool value_matches(const struct matcher *matcher, const struct fc_dsp_val
 
     for (const struct fc_dsp_property *property = value->properties; property;
          property = property->next) {
-        const char *rest = after_step(path, property->name);
+        const char *rest = skip_path_step(path, property->name);
         *matcher->cost_ns += VALUE_NS / 10;
         if (!rest)
             continue;
 
-        /* A node appears in the tree once for each link to it. A failure is therefore cached under
-         * its `source`, the node in the document, so that its values are compared only once. A mere
-         * reference has no source, and a node with parts that were not understood is `unknown`. */
+        /* The tree has a copy of a graph node for each link to that node, and `source` points to
+         * the original. To compare a node's values only once, a failure at the path's last property
+         * is cached under the original's number. Nothing is cached for a mere reference, which has
+         * no `source`, or for a copy marked `unknown`, which has parts that were not understood. */
         const bool is_last_property = *rest == '\0' || *rest == '@';
         const bool caches_failure = is_last_property && value->source && !value->unknown;
         if (caches_failure && matcher->failed_criterion[value->source->number] == matcher->number)
@@ -286,7 +294,8 @@ bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_
     while (matcher.number < query->count && matches) {
         matcher.criterion = &query->criteria[matcher.number++];
         bool found = field_matches(&matcher, offer);
-        /* "Framing" unfolds the document's graph into a tree, with the offer at its root. */
+        /* To follow a path, fc_dsp_frame unfolds the document's graph into a tree with the offer at
+         * its root. The tree and the zeroed cache of failures are allocated in `scratch`. */
         if (!found && matcher.criterion->way && !tree) {
             matcher.failed_criterion = fc_dsp_scratch_take(&scratch, statements->node_count);
             tree =
@@ -302,12 +311,15 @@ bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_
     return matches;
 }
 
+/* Whether any offer of this participant can match the query. */
 bool fc_dsp_query_may_match(const struct fc_dsp_query *query, const struct fc_hash *participant)
 {
     uint64_t cost_ns = 0;
     for (size_t i = 0; i < query->count; i++) {
         const struct matcher matcher = {.criterion = &query->criteria[i], .cost_ns = &cost_ns};
-        /* A criterion on the participant alone can rule out the whole feed. */
+        /* A criterion that tests only the participant rules out the whole feed if it fails. A
+         * positive criterion fails if the participant does not match, and a negated one if it
+         * does. */
         if (matcher.criterion->field == FC_DSP_PARTICIPANT && !matcher.criterion->way &&
             participant_matches(&matcher, participant) == is_negated(matcher.criterion)) {
             return false;
@@ -336,9 +348,10 @@ static bool is_over_budget(const struct prefilter *prefilter)
     return prefilter->cost_ns > PARSE_NS + PARSE_BYTE_NS * prefilter->content.len;
 }
 
-/* Whether a name or value may occur in the document. It searches for the suffix that every
- * abbreviation of an IRI keeps: prefixed, relative or as a term. A suffix with a character that
- * JSON escapes cannot be ruled out. */
+/* Whether a property name or value may occur in the document. JSON-LD can abbreviate an IRI:
+ * "http://purl.org/dc/terms/title" may be written "dct:title" or "title". So only the part after
+ * the last '#', '/' or ':' is searched for. If that part has a character that JSON escapes, its
+ * spelling is unknown and the answer is true. */
 static bool may_contain(struct prefilter *prefilter, const char *text, size_t len)
 {
     const char *end = text + len, *tail = end;
@@ -385,9 +398,12 @@ static bool may_contain_path(struct prefilter *prefilter, const struct fc_dsp_cr
     return true;
 }
 
-/* Whether the criterion can only match if its path and value are written in the document. That
- * holds for a positive criterion that has a path but no field. It also holds for a type, if all
- * values are IRIs; any other value may match the entry's kind, which is derived. */
+/* Whether the criterion can match only if its path and value are written in the document. That is
+ * so for a criterion that is not negated and has a path but no field.
+ *
+ * A criterion on FC_DSP_TYPE also matches the entry's kind, such as "dataset", which is derived and
+ * need not be written anywhere. So it qualifies only if all its values have a colon, as IRIs do and
+ * kinds do not. */
 static bool must_occur_in_text(const struct fc_dsp_criterion *criterion)
 {
     if (!criterion->way || is_negated(criterion))
@@ -413,6 +429,7 @@ static bool may_contain_pattern(struct prefilter *prefilter,
     return fc_dsp_like_matches(criterion->words, prefilter->content, &prefilter->cost_ns);
 }
 
+/* The prefilter. Returns false only if the unparsed document certainly does not match the query. */
 bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_span content,
                                   uint64_t *cost_ns)
 {
@@ -428,8 +445,9 @@ bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_sp
     }
 
     *cost_ns += prefilter.cost_ns + query->filter.len / 4;
-    /* Names and values can be hidden by Base64 (JSON then starts with "eyJ"), by escapes, by UTF-16
-     * (which has NUL bytes) and by remote contexts. */
+    /* A failed search proves nothing if names and values may be spelt differently. That can be due
+     * to Base64 (encoded JSON starts with "eyJ"), to Unicode escapes, to UTF-16 (the search for ""
+     * looks for a NUL byte), or to an unfamiliar remote JSON-LD context. */
     return may_match || contains(content, "eyJ", 3) || contains(content, "\\u", 2) ||
            contains(content, "", 1) || fc_dsp_has_foreign_context(content);
 }
