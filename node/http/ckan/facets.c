@@ -20,9 +20,8 @@ struct facet_value {
     /* The value as the search index stores it. For an organisation, this is the participant's id in
      * hexadecimal. */
     const char *key;
-    uint64_t count; /* packages with this value */
-    const char
-        *folded_text; /* the title without case and accents; set only to filter or sort a list */
+    uint64_t count;     /* packages with this value */
+    const char *folded; /* the title without case and accents; set only to filter or sort a list */
 };
 
 /* The values of one or more facets, with their counts. */
@@ -113,7 +112,7 @@ static int compare_names(const void *a, const void *b)
 static int compare_titles(const void *a, const void *b)
 {
     const struct facet_value *left = a, *right = b;
-    int order = strcmp(left->folded_text, right->folded_text);
+    int order = strcmp(left->folded, right->folded);
     return order ? order : compare_names(a, b);
 }
 
@@ -289,9 +288,9 @@ static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *ta
 
 static const char *copy_folded(struct tally *tally, const char *text)
 {
-    char folded_text[1024];
-    return fc_arena_copy(&tally->names, fc_span(folded_text, fc_fold(fc_span_str(text), folded_text,
-                                                                     sizeof folded_text)));
+    char folded[1024];
+    return fc_arena_copy(&tally->names,
+                         fc_span(folded, fc_fold(fc_span_str(text), folded, sizeof folded)));
 }
 
 /* Keeps the values whose name or title contains `substring`, ignoring case and accents. Also stores
@@ -302,10 +301,10 @@ static enum fc_err fold_titles_and_filter(struct tally *tally, const char *subst
     substring = copy_folded(tally, substring);
     for (size_t i = 0; i < tally->count; i++) {
         struct facet_value value = tally->values[i];
-        value.folded_text = copy_folded(tally, value.title);
-        if (!substring || !value.folded_text)
+        value.folded = copy_folded(tally, value.title);
+        if (!substring || !value.folded)
             return FC_E_NOMEM;
-        if (strstr(value.name, substring) || strstr(value.folded_text, substring))
+        if (strstr(value.name, substring) || strstr(value.folded, substring))
             tally->values[kept++] = value;
     }
     tally->count = kept;

@@ -12,9 +12,9 @@ FC_MUST_USE enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_d
 /* Narrows `docs` to the matches of `text`, a query in Solr's syntax. `parameter` is the name of the
  * request parameter that `text` came from, for error messages.
  *
- * Checking a quoted phrase means reading documents, and request->slice limits how much is read at a
- * time. This function and the next two return FC_E_AGAIN when that budget is used up. The action
- * must then be run again. */
+ * Checking a quoted phrase means reading documents, and the request has a budget for how much is
+ * read at a time. This function and the next two return FC_E_AGAIN when that budget is used up. The
+ * action must then be run again. */
 FC_MUST_USE enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *parameter,
                                        const char *text, struct fc_docs *docs);
 
