@@ -219,8 +219,10 @@ enum fc_err fc_turtle_lex_iri(struct fc_turtle_lexer *lexer, struct fc_buf *scra
         if (lexer->strict && is_forbidden_in_iri(c))
             return fc_turtle_syntax_error(
                 lexer, start, "this character is not allowed in an IRI: write it as %XX");
-        if (at == start)
-            fc_buf_append(scratch, at++, 1);
+        if (!escaped) {
+            fc_buf_append(scratch, start, 1);
+            at = start + 1;
+        }
     }
     *iri = fc_buf_span(scratch);
     return fc_buf_check(scratch);

@@ -223,6 +223,8 @@ static void single_values(void **state)
          "invalid escape"},
         {FC_RDF_TURTLE, T "d:title \"\"\"say \"\\u0061\"\"\"\" .", "d:title 'say \"a\"'", 0, 0,
          NULL},
+        {FC_RDF_TURTLE, T "d:title <https://e/a\\uD800b> .", "d:title <https://e/a%5CuD800b>",
+         FC_RDF_DIAGNOSTIC_IRI, 3, "is not a valid IRI"},
         {FC_RDF_TURTLE, T "d:title '\\uD83D\\uDE00' .", "d:title '\xf0\x9f\x98\x80'", 0, 0, NULL},
         {FC_RDF_TURTLE, T "d:title 'a\\u0000b', 'T' .", "d:title 'T'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "zero byte"},
