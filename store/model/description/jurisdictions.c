@@ -87,6 +87,15 @@ static const char *name_of(struct fc_describer *describer, struct fc_desc_object
     return node ? fc_desc_id(node) : fc_desc_scalar(describer, link);
 }
 
+static bool names_subcontractor(struct fc_describer *describer, const struct fc_desc_node *node)
+{
+    const struct fc_desc_objects links = fc_desc_objects_of(describer, node, FC_PROP_SUBCONTRACTOR);
+    for (uint32_t i = 0; i < links.count; i++)
+        if (!is_none(&links.items[i]))
+            return true;
+    return false;
+}
+
 /* Adds the parties that `property` links to, and recursively their parents and subcontractors. All
  * get the same `role`, so a subcontractor's parent counts as a subcontractor. A party that is not
  * described, or is more than `hops` links away, is added with an unknown country. */
@@ -120,7 +129,7 @@ static void add_parties(struct collector *collector, const struct fc_desc_node *
             jurisdiction);
         /* A transfer to a subcontractor takes its country from that subcontractor. */
         const bool delegates =
-            role == FC_JURISDICTION_TRANSFER && fc_desc_has(node, FC_PROP_SUBCONTRACTOR);
+            role == FC_JURISDICTION_TRANSFER && names_subcontractor(describer, node);
         if (!located && !delegates)
             add_jurisdiction(collector, jurisdiction);
         add_parties(collector, node, FC_PROP_PARENT, role, hops - 1);
