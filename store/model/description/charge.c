@@ -210,15 +210,16 @@ static const char *written_unit_of(struct fc_describer *describer, const struct 
 
     /* A bare number as the period (schema:billingDuration) is the length of the contract, not what
      * the price is for. */
-    if (period && parse_period_count(fc_span_str(period)) > 0)
+    double number;
+    if (period && fc_decimal_read(fc_span_str(period), &number))
         period = NULL;
     /* TM Forum gives the number of periods separately: "3" and "month" become "3 month". */
     if (period && periods &&
         (parse_period_count(fc_span_str(periods)) > 1 || is_fractional_count(fc_span_str(periods))))
         period = fc_desc_printf(describer, "%s %.*s", periods, UNIT_BYTES, period);
 
-    /* The quantity supplies whichever of unit and period is missing. If `unit` is really a period
-     * and the quantity is not, the quantity is the unit. */
+    /* The quantity supplies whichever of unit and period is missing. If `unit` ends in a period
+     * and the quantity does not, the quantity is the unit. */
     if (unit && quantity && read_unit(fc_span_str(unit)).period &&
         !read_unit(fc_span_str(quantity)).period) {
         period = unit;

@@ -37,6 +37,29 @@ static void fractional_periods_are_kept_as_written(void **state)
     assert_int_equal(fc_price_unit_find(fc_span_str("1.0 months")), FC_PER_MONTH);
 }
 
+static void a_bare_duration_is_not_a_period(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *members;
+        enum fc_price_unit per;
+    } rows[] = {
+        {"'unitText':'user','schema:billingDuration':'0.5'", FC_PER_NOTHING},
+        {"'unitText':'user','schema:billingDuration':'0'", FC_PER_NOTHING},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        char members[256];
+        struct fc_document document;
+        (void)snprintf(members, sizeof members,
+                       "'@type':'ServiceOffering','price':'3','currency':'EUR',%s",
+                       rows[i].members);
+        describe(members, &document);
+        assert_int_equal(document.about.plans.count, 1);
+        assert_int_equal(document.about.plans.items[0].charges->per, rows[i].per);
+        fc_document_finish(&document);
+    }
+}
+
 static void sizes_need_a_unit_of_bytes(void **state)
 {
     (void)state;
@@ -76,6 +99,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(fractional_periods_are_kept_as_written),
+        cmocka_unit_test(a_bare_duration_is_not_a_period),
         cmocka_unit_test(sizes_need_a_unit_of_bytes),
         cmocka_unit_test(malformed_language_subtags_are_dropped),
     };
