@@ -64,5 +64,6 @@ const char *fc_contact_phone(const char *text, char out[FC_CONTACT_BYTES])
     enum { BYTES_MIN = 4 };
     bool is_complete = decode(text, "tel:", out);
     size_t len = strspn(out, "+0123456789 ()-./");
-    return len >= BYTES_MIN && terminate_value(out, len, is_complete) ? out : NULL;
+    bool has_digit = strcspn(out, "0123456789") < len;
+    return len >= BYTES_MIN && has_digit && terminate_value(out, len, is_complete) ? out : NULL;
 }

@@ -65,6 +65,7 @@ static void phones(void **state)
     check(fc_contact_phone, "tel:+4930123;ext=7", "+4930123");
     check(fc_contact_phone, "tel:%2B4930123%2C%2C900%23", "+4930123");
     check(fc_contact_phone, "tel:+4930123?body=x", "+4930123");
+    check(fc_contact_phone, "----", NULL);
     check(fc_contact_phone, "tel:*21*4930123#", NULL);
     check(fc_contact_phone, "0800 FLOWERS", NULL);
 }
