@@ -92,9 +92,10 @@ uint32_t fc_table_builder_add_number(struct fc_workbook_builder *builder, double
     decimals = decimals > decimals_min ? decimals : decimals_min;
     /* Print the number again if it needs padding. A number in exponent notation is never padded. */
     if ((digits_min > 1 || decimals_min > 0) && !strchr(text, 'e')) {
+        const int sign_len = text[0] == '-' ? 1 : 0;
         const int point_len = decimals > 0 ? 1 : 0;
-        (void)snprintf(text, sizeof text, "%0*.*f", digits_min + point_len + decimals, decimals,
-                       number);
+        (void)snprintf(text, sizeof text, "%0*.*f", sign_len + digits_min + point_len + decimals,
+                       decimals, number);
     }
     return fc_table_builder_add_text(builder, fc_span_str(text));
 }

@@ -69,12 +69,12 @@ static void workbooks_give_what_they_show(void **state)
                "<row><c r='B3'><f>1+0.1</f><v>1.1000000000000001</v></c>"
                "<c t='str'><f>HYPERLINK(\"urn:a\",\"go\")</f><v>go</v></c></row>"
                "<row><c s='2'><v>1.1</v></c><c s='3'><v>7</v></c><c s='2'><v>1.125</v></c></row>"
-               "<mergeCell ref='A2:A3'/></x:w>")},
+               "<row><c s='3'><v>-7</v></c></row><mergeCell ref='A2:A3'/></x:w>")},
     };
     struct fc_buf zip = {0};
     (void)state;
     assert_int_equal(fc_package_write(parts, 5, &zip), FC_OK);
-    holds(fc_buf_span(&zip), "2|a\nb|1905-01-01\n3|a\nb|1.1|gourn:a\n4|1.10|007|1.125\n");
+    holds(fc_buf_span(&zip), "2|a\nb|1905-01-01\n3|a\nb|1.1|gourn:a\n4|1.10|007|1.125\n5|-007\n");
     holds(fc_span(zip.data, zip.len / 2), "unreadable");
     const struct fc_package_part ods[] = {
         {"mimetype", BYTES("application/vnd.oasis.opendocument.spreadsheet")},
