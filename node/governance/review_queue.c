@@ -250,6 +250,8 @@ enum fc_exit fc_review_add_file(struct fc_cli *cli, const char *path,
             if (record->type == FC_RECORD_CHARTER || review->reading_named_files)
                 mark_if_complete(review, record, ledger);
             fc_buf_finish(&carry);
+        } else if (record->type == FC_RECORD_CHARTER) {
+            fc_buf_finish(&carry); /* it is decided, so its list is not needed */
         }
     }
     fc_buf_finish(&carry);

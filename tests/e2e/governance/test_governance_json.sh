@@ -62,6 +62,12 @@ for how in running stopped; do
     [ $how = stopped ] || stop one
 done
 
+# The carry list of a charter that is already in force does not stick to the next record.
+fc one revoke "$who" --freeze --reason later --key "$alice" --out "$SCRATCH/half.fcr" >/dev/null
+cat "$SCRATCH/next.fcr" "$SCRATCH/half.fcr" >"$SCRATCH/mixed.fcr"
+fc one review "$SCRATCH/mixed.fcr" --yes --key "$alice" --out "$SCRATCH/reviewed.fcr" >/dev/null
+json 'map(.type) == ["revocation"]' fc one show "$SCRATCH/reviewed.fcr"
+
 # who signed what: governors by name, participants too
 json 'map(select(.type == "charter")) | length == 3' fc one log
 json 'map(select(.type == "takedown"))[0].signed_by | map(.governor) | sort == ["Alice", "Bruno"]' \
