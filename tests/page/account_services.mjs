@@ -80,10 +80,11 @@ const SHEET = Object.entries({
 
 async function fillPrices(page) {
   const plan = lastGroup(page, "offers");
-  await fill(plan, { price: "9,5", unitText: { label: "… per month" }, priceSpecification: "100" });
+  await fill(plan, { price: "1,200", unitText: { label: "… per month" }, priceSpecification: "100" });
   await page.locator(".editor button[type=submit]").press("Enter");
   await page.locator(".summary li", { hasText: "Currency: Fill in this field" }).waitFor();
-  await fill(plan, { priceCurrency: { label: "EUR" } });
+  await page.locator(".summary li", { hasText: "Enter a valid number" }).waitFor();
+  await fill(plan, { price: "9,5", priceCurrency: { label: "EUR" } });
   const large = await addGroup(page, "offers");
   await large.getByLabel("On request").check();
   await fill(large, { name: "Large" });

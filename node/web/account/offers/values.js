@@ -4,6 +4,7 @@
  * "choice" is picked from a list, "place" is a place's name, and "word" is a fixed word such as "none".
  * `value.before` is what the stored document had, and is absent from a new value. `value.group` holds the fields of
  * a value that is a nested node. */
+import { number } from "../../js/i18n.js";
 import { isIri, localName, prefixes, XSD } from "../../js/labels.js";
 import { countryIri } from "./places.js";
 /** @import { Field, Group, Value } from "./types.js" */
@@ -75,7 +76,11 @@ export function toTerm(field, value) {
     return { text, datatype: XSD + name, error: name ? undefined : "date" };
   }
   if (type !== "integer" && type !== "decimal") return { text, datatype, error };
-  text = text.replace(/\s/g, "").replace(",", ".");
+  text = text.replace(/\s/g, "");
+  /* "1,200" may mean 1200, so it is accepted only where the comma is the decimal separator. Likewise "1.200". */
+  const separator = /^[+-]?[1-9]\d{0,2}([.,])\d{3}$/.exec(text)?.[1];
+  if (separator && !number(0.5).includes(separator)) return { text, datatype, error: "number" };
+  text = text.replace(",", ".");
   const pattern = type === "integer" ? /^[+-]?\d+$/ : /^[+-]?\d+(\.\d+)?$/;
   return { text, datatype, error: pattern.test(text) ? undefined : "number" };
 }
