@@ -120,7 +120,9 @@ static enum fc_err repair_value(struct fc_ld_object *object, struct fc_ld_item *
     if (err != FC_OK)
         return err;
 
-    if (object->value->kind != FC_JSON_TEXT && (object->keywords & FC_LD_BIT(FC_LD_AT_LANGUAGE))) {
+    bool may_have_language =
+        object->value->kind == FC_JSON_TEXT || object->value->kind == FC_JSON_NULL;
+    if (!may_have_language && (object->keywords & FC_LD_BIT(FC_LD_AT_LANGUAGE))) {
         err = fc_ld_object_warn(object, FC_LD_LANGUAGE_TAGGED_VALUE, member,
                                 "only strings can have a language: read without it");
         item->language = fc_span(NULL, 0);

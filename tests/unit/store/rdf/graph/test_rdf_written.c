@@ -203,6 +203,8 @@ static void single_values(void **state)
          FC_RDF_DIAGNOSTIC_LANGUAGE, 3, "kept without it"},
         {FC_RDF_JSON_LD, J "\"d:title\":{\"@value\":\"T\",\"@language\":\"de_DE\"}}",
          "d:title 'T'@de-DE", FC_RDF_DIAGNOSTIC_LANGUAGE, 3, "de-DE"},
+        {FC_RDF_JSON_LD, J "\"d:title\":[{\"@value\":null,\"@language\":\"en\"},\"T\"]}",
+         "d:title 'T'", 0, 0, NULL},
         /* datatypes */
         {FC_RDF_TURTLE, T "d:date '1'^^<date> .", "d:date '1'", FC_RDF_DIAGNOSTIC_DATATYPE, 3,
          "\"date\""},
