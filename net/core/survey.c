@@ -197,9 +197,9 @@ enum fc_survey_result fc_survey_result(const struct fc_survey_node *nodes, uint3
     for (uint32_t i = 0; i < count; i++) {
         /* This participant's own nodes are not waited for once silent, and vote only if they have
          * answered. */
-        if (!nodes[i].own || nodes[i].state != FC_SURVEY_SILENT)
+        if (!nodes[i].same_operator || nodes[i].state != FC_SURVEY_SILENT)
             by_state[nodes[i].state]++;
-        if (!nodes[i].own || nodes[i].state > FC_SURVEY_ASKED)
+        if (!nodes[i].same_operator || nodes[i].state > FC_SURVEY_ASKED)
             voters++;
     }
 

@@ -24,7 +24,7 @@ struct fc_survey_node {
     enum fc_survey_state state;
     /* Whether the surveyed node has the same operator as this node. It may then be the machine that
      * is being replaced, so its silence is ignored. */
-    bool own;
+    bool same_operator;
 };
 
 /* Starts or polls a survey. If none is running, or `restart` is set, starts a new one and returns

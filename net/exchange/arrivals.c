@@ -26,7 +26,7 @@ struct fc_relayed {
  * full anyway. */
 static bool grow_relay_table(struct fc_core *core)
 {
-    uint32_t cap = core->relayed_cap ? 2 * core->relayed_cap : FC_RELAYED_LEAST;
+    uint32_t cap = core->relayed_cap ? 2 * core->relayed_cap : FC_RELAYED_SLOTS_MIN;
     struct fc_relayed *table = calloc(cap, sizeof *table);
     if (!table)
         return false;
@@ -110,7 +110,7 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
     else if (observer->accepted)
         observer->accepted(observer->ctx, key, arrival);
     if (arrival->type == FC_RECORD_REVOCATION || arrival->type == FC_RECORD_CERTIFICATE)
-        fc_best_head_review(core, arrival);
+        fc_best_head_on_governance_record(core, arrival);
     /* This node may now accept records that it has declined before (declined.h). After a charter or
      * its carry list, which names the earlier decisions that stay in force, it also compares at
      * once with the peers that offered them. */

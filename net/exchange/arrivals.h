@@ -6,10 +6,10 @@
 #include "net/session/pending.h"
 
 enum {
-    FC_RELAYED_PER_S = 10,   /* sustained rate of forwarded heads per participant */
-    FC_RELAYED_BURST = 2048, /* heads of one participant that may be forwarded in a burst */
-    FC_RELAYED_LEAST = 8,    /* initial size of the table of per-participant rates */
-    FC_RELAYED_KEPT = 1024,  /* its maximum size */
+    FC_RELAYED_PER_S = 10,    /* sustained rate of forwarded heads per participant */
+    FC_RELAYED_BURST = 2048,  /* heads of one participant that may be forwarded in a burst */
+    FC_RELAYED_SLOTS_MIN = 8, /* initial size of the table of per-participant rates */
+    FC_RELAYED_KEPT = 1024,   /* its maximum size */
 };
 
 /* Reports every record that the replica has accepted since the last call.

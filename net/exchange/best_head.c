@@ -47,7 +47,7 @@ static bool may_readmit(const struct fc_ledger *ledger, const struct fc_certific
     return false;
 }
 
-void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival)
+void fc_best_head_on_governance_record(struct fc_core *core, const struct fc_arrival *arrival)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
     const struct fc_held *held = fc_ledger_find(ledger, &arrival->hash);

@@ -12,7 +12,7 @@
 /* Call this for each new revocation or certificate. Such a record can bring back a head that this
  * node has earlier ignored, refused or replaced. If it may, a comparison with every peer is
  * started, to fetch that head again. */
-void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival);
+void fc_best_head_on_governance_record(struct fc_core *core, const struct fc_arrival *arrival);
 
 /* Whether this new head may be better than a higher version that a peer holds. */
 bool fc_best_head_may_replace_newer(const struct fc_core *core, const struct fc_arrival *arrival);

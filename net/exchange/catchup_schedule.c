@@ -92,8 +92,8 @@ static bool is_ready(struct fc_core *core, const struct fc_session *session,
 /* Returns the session's next pending head that can be fetched now, or NULL. Sets `*needed_bytes` to
  * the disk space that the transfer is expected to take.
  *
- * Each head is validated again first. One that fails is passed to fc_retry_one, which drops it or
- * makes it wait for something else. */
+ * Each head is validated again first. One that fails is passed to fc_retry_pending_record, which
+ * drops it or makes it wait for something else. */
 static struct fc_pending *find_candidate(struct fc_core *core, struct fc_session *session,
                                          uint64_t *needed_bytes)
 {
@@ -110,7 +110,7 @@ static struct fc_pending *find_candidate(struct fc_core *core, struct fc_session
         const bool is_wanted = err == FC_OK || err == FC_E_GAP;
         if (is_wanted && fc_space_fits(core, &head, reserved_bytes(core), needed_bytes))
             return &session->pending[i];
-        if (!is_wanted && !fc_retry_one(core, session, i))
+        if (!is_wanted && !fc_retry_pending_record(core, session, i))
             return NULL;
     }
     return NULL;

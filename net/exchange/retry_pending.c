@@ -4,7 +4,7 @@
 #include "net/session/cursor.h"
 #include "net/session/declined.h"
 
-bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at)
+bool fc_retry_pending_record(struct fc_core *core, struct fc_session *session, uint32_t at)
 {
     const struct fc_pending_source from = {.session = session};
     struct fc_pending taken = fc_pending_take(session, at);
@@ -24,7 +24,7 @@ static bool retry_session(struct fc_core *core, struct fc_session *session)
         if (i >= session->pending_count || session->pending[i].wait != FC_WAIT_RECORD)
             continue;
         struct fc_hash hash = session->pending[i].hash;
-        if (!fc_retry_one(core, session, i))
+        if (!fc_retry_pending_record(core, session, i))
             return progress;
         bool still_waits = false;
         for (uint32_t j = 0; j < session->pending_count && !still_waits; j++)
@@ -96,7 +96,7 @@ static void retry_due_in_session(struct fc_core *core, struct fc_session *sessio
         else if (pending->wait == FC_WAIT_NEWS)
             request_overdue(session, i);
         else
-            fc_retry_one(core, session, i);
+            fc_retry_pending_record(core, session, i);
     }
 }
 

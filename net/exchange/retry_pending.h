@@ -6,7 +6,7 @@
 
 /* Retries the pending record at this position; it is put back if it must still wait. Returns false
  * if the session was closed. */
-bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at);
+bool fc_retry_pending_record(struct fc_core *core, struct fc_session *session, uint32_t at);
 
 /* Retries every pending record that depends on a record that was missing. Repeats that for as long
  * as it resolves any. */

@@ -39,7 +39,7 @@ const struct fc_waiting_feed *fc_space_waiting(const struct fc_core *core,
     return is_listed ? &space->waiting[at] : NULL;
 }
 
-enum fc_err fc_space_restore(struct fc_core *core, const struct fc_waiting_feed *feed)
+enum fc_err fc_space_put_waiting(struct fc_core *core, const struct fc_waiting_feed *feed)
 {
     struct fc_space_state *space = &core->space;
     const size_t at = position_of(space, &feed->participant);
@@ -147,7 +147,7 @@ static void start_waiting(struct fc_core *core, const struct fc_head *head, uint
         known && known->version > head->version ? known->version : head->version;
     const struct fc_waiting_feed feed = {head->participant, version, needed_bytes,
                                          measured_permille};
-    if (fc_space_restore(core, &feed) != FC_OK)
+    if (fc_space_put_waiting(core, &feed) != FC_OK)
         core->err = FC_E_NOMEM;
 }
 

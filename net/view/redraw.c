@@ -22,15 +22,15 @@ void fc_redraw_on_membership(struct fc_view *view)
     if (view->host.bootstrap_count < 2)
         return;
     uint64_t nodes = fc_view_count_reachable(&view->host);
-    if (nodes <= redraw->nodes + (redraw->nodes / 4))
+    if (nodes <= redraw->reachable_count + (redraw->reachable_count / 4))
         return;
-    redraw->nodes = nodes;
+    redraw->reachable_count = nodes;
     if (view->dial_only || !fc_visits_any_syncing(&view->visits))
         return; /* a dial-only node moves to the best hubs anyway */
     for (uint32_t i = 0; i < view->count; i++)
         view->places[i].early = view->places[i].ours;
-    redraw->attempts = ATTEMPTS;
-    redraw->at_us = view->now_us + SPACING_US;
+    redraw->attempts_left = ATTEMPTS;
+    redraw->next_attempt_us = view->now_us + SPACING_US;
 }
 
 bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struct fc_key *key),
@@ -55,12 +55,12 @@ bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struc
     }
     bool found = !view->dial_only && chosen < fc_redraw_protected(view) &&
                  fc_view_pick(&view->host, usable, view, out);
-    redraw->attempts = found ? redraw->attempts - 1 : 0;
-    redraw->at_us = view->now_us + SPACING_US;
+    redraw->attempts_left = found ? redraw->attempts_left - 1 : 0;
+    redraw->next_attempt_us = view->now_us + SPACING_US;
     return found;
 }
 
 uint64_t fc_redraw_deadline_us(const struct fc_view *view)
 {
-    return view->redraw.attempts != 0 ? view->redraw.at_us : NEVER;
+    return view->redraw.attempts_left != 0 ? view->redraw.next_attempt_us : NEVER;
 }

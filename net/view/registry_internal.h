@@ -88,9 +88,9 @@ struct fc_registry_place {
 /* The state of a redraw, in which a new node replaces the neighbours that it chose while it knew
  * only part of the registry. All members start at zero. */
 struct fc_redraw {
-    uint64_t nodes;    /* the number of reachable nodes when that last grew by a quarter */
-    uint32_t attempts; /* attempts left; 0 if no redraw is running */
-    uint64_t at_us;    /* when the next attempt is due */
+    uint64_t reachable_count; /* the number of reachable nodes when that last grew by a quarter */
+    uint32_t attempts_left;   /* attempts left; 0 if no redraw is running */
+    uint64_t next_attempt_us; /* when the next attempt is due */
 };
 
 struct fc_view {

@@ -137,7 +137,7 @@ static enum fc_exit get_json(struct fc_member_client *member, const char *path,
     return status;
 }
 
-enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_bootfile *out)
+enum fc_exit fc_member_fetch_federation(struct fc_member_client *member, struct fc_bootfile *out)
 {
     struct fc_json_value *charter = NULL;
     struct fc_buf record = {0};
@@ -192,7 +192,7 @@ static bool prepend_charter(struct fc_member_client *member, struct fc_hash *has
     return valid && !bytes.failed && bytes.len <= FC_BOOTFILE_CHARTERS_BYTES_MAX;
 }
 
-bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out)
+bool fc_member_fetch_charters(struct fc_member_client *member, struct fc_bootfile *out)
 {
     struct fc_json_value *response = NULL;
     struct fc_hash hash;
@@ -229,8 +229,8 @@ static void add_nodes(const struct fc_json_value *page, struct fc_bootfile *out)
     }
 }
 
-enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
-                             struct fc_bootfile *out)
+enum fc_exit fc_member_fetch_nodes(struct fc_member_client *member, const struct fc_key *from,
+                                   struct fc_bootfile *out)
 {
     char after[96] = "/v1/nodes?after=";
     fc_hex(from->b, 32, after + strlen(after));
@@ -329,8 +329,8 @@ static enum fc_exit read_records(struct fc_member_client *member, struct fc_buf 
                        member->base);
 }
 
-enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
-                               struct fc_buf *out, struct fc_hash *charter)
+enum fc_exit fc_member_fetch_records(struct fc_member_client *member, const char *token_file,
+                                     struct fc_buf *out, struct fc_hash *charter)
 {
     struct fc_json_value *response = NULL;
     enum fc_exit status = FC_EXIT_OK;

@@ -17,18 +17,18 @@ void fc_member_close(struct fc_member_client *member); /* accepts NULL */
 bool fc_member_is_url(const char *text);
 
 /* Fetches the federation's id and first charter, and verifies that the charter hashes to the id. */
-enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_bootfile *out);
+enum fc_exit fc_member_fetch_federation(struct fc_member_client *member, struct fc_bootfile *out);
 
 /* Adds some nodes to dial to `out`, starting with those whose node keys sort after `from`. Callers
  * pass a key of their own, so that new nodes do not all dial the same ones. */
-enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
-                             struct fc_bootfile *out);
+enum fc_exit fc_member_fetch_nodes(struct fc_member_client *member, const struct fc_key *from,
+                                   struct fc_bootfile *out);
 
 /* Appends all records that the node holds, except heads. They are not verified. `token_file` holds
  * the token for a private node, or is NULL. If `charter` is not NULL, it receives the hash of the
  * charter in force there. */
-enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
-                               struct fc_buf *out, struct fc_hash *charter);
+enum fc_exit fc_member_fetch_records(struct fc_member_client *member, const char *token_file,
+                                     struct fc_buf *out, struct fc_hash *charter);
 
 /* Submits an application, or a record that lacks signatures, for governors to review. */
 enum fc_exit fc_member_submit_for_review(struct fc_member_client *member, struct fc_span record);
@@ -43,6 +43,6 @@ enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span re
 /* Fetches the charters after the first into `out->charters`. `out->federation` must be set. Returns
  * false if some may be missing, which happens if the node is private, if it has rival charters, or
  * if a request fails. A failure is printed as a warning. */
-bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out);
+bool fc_member_fetch_charters(struct fc_member_client *member, struct fc_bootfile *out);
 
 #endif

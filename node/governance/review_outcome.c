@@ -95,7 +95,7 @@ static bool has_newer_copy(const struct fc_cli *cli, const struct fc_review_item
     return newer;
 }
 
-void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
+void fc_outcome_remove_handled(const struct fc_cli *cli, const struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];

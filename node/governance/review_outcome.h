@@ -22,7 +22,7 @@ enum fc_exit fc_outcome_submit(struct fc_cli *cli, const struct fc_review *revie
 
 /* Removes the items that are complete or were just signed from HOME/applications/, where records
  * received over HTTP wait for review. */
-void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review);
+void fc_outcome_remove_handled(const struct fc_cli *cli, const struct fc_review *review);
 
 /* Sends every record that has a signature to the nodes at `urls`, a comma-separated list. Complete
  * records are sent to be broadcast. Partly signed ones are sent for the governors there to review.

@@ -292,7 +292,8 @@ static enum fc_err add_received_application(void *ctx, const struct fc_record *r
     struct collector *collector = ctx;
     /* Skip an application if the governors have decided on its applicant since it arrived. */
     if (record->type == FC_RECORD_APPLICATION &&
-        !fc_receipt_answered(&collector->cli->home, collector->ledger, record, received_ms))
+        !fc_receipt_application_is_answered(&collector->cli->home, collector->ledger, record,
+                                            received_ms))
         collector->status =
             add_application(collector->cli, collector->ledger, record, collector->review);
     return collector->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;

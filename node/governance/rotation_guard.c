@@ -312,7 +312,7 @@ static enum fc_exit check_signed_decisions(struct fc_cli *cli,
     if (!guard->ledger || fc_next_charter_complete(draft->record, guard->ledger))
         return FC_EXIT_OK;
 
-    enum fc_exit status = fc_signed_decisions_lacking(
+    enum fc_exit status = fc_signed_decisions_find_omitted(
         cli, signing, guard->ledger, !guard->from_file, draft, &complete, &partial);
     if (status == FC_EXIT_OK && partial.len > 0 && !cli->json && !cli->quiet) {
         fc_cli_warn(

@@ -107,10 +107,10 @@ static enum fc_err read_waiting(const struct fc_cli *cli, const struct fc_ledger
     return err;
 }
 
-enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_signing *signing,
-                                         const struct fc_ledger *ledger, bool on_node,
-                                         const struct fc_next_charter *draft,
-                                         struct fc_buf *complete, struct fc_buf *partial)
+enum fc_exit fc_signed_decisions_find_omitted(struct fc_cli *cli, const struct fc_signing *signing,
+                                              const struct fc_ledger *ledger, bool on_node,
+                                              const struct fc_next_charter *draft,
+                                              struct fc_buf *complete, struct fc_buf *partial)
 {
     struct fc_record_file file = {0};
     enum fc_err err = FC_OK;

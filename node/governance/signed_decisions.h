@@ -17,9 +17,9 @@ void fc_signed_decisions_add(struct fc_cli *cli, const struct fc_signing *signin
  * considers those that the keys have signed and, if `on_node` is set, the partly signed ones that
  * wait in the home. Each is appended once: to `complete` if it has enough signatures, and otherwise
  * to `partial`. */
-enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_signing *signing,
-                                         const struct fc_ledger *ledger, bool on_node,
-                                         const struct fc_next_charter *draft,
-                                         struct fc_buf *complete, struct fc_buf *partial);
+enum fc_exit fc_signed_decisions_find_omitted(struct fc_cli *cli, const struct fc_signing *signing,
+                                              const struct fc_ledger *ledger, bool on_node,
+                                              const struct fc_next_charter *draft,
+                                              struct fc_buf *complete, struct fc_buf *partial);
 
 #endif

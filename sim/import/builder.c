@@ -90,7 +90,7 @@ void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t coun
     fc_import_make_printable(note->text);
 }
 
-const char *fc_builder_label(const struct fc_builder *builder, uint32_t node)
+const char *fc_builder_node_label(const struct fc_builder *builder, uint32_t node)
 {
     const char *const *text = builder->nodes[node].text;
     const char *name = text[0], *id = text[FC_ROLE_ID - FC_ROLE_NAME];
@@ -152,8 +152,8 @@ uint32_t fc_builder_add_edge(struct fc_builder *builder, uint32_t from, uint32_t
     return (uint32_t)builder->edge_count++;
 }
 
-uint16_t fc_builder_attribute(struct fc_builder *builder, enum fc_graph_element element,
-                              struct fc_span name)
+uint16_t fc_builder_find_or_add_attribute(struct fc_builder *builder, enum fc_graph_element element,
+                                          struct fc_span name)
 {
     struct fc_attribute attribute = {.element = element};
     /* The key is one byte for the element, and then the name. */
@@ -215,13 +215,13 @@ static void set_measure_text(struct fc_builder *builder, uint16_t attribute_id, 
     if (fc_attribute_parse_measure(attribute->role, text, &value, &unit))
         set_measure(builder, attribute_id, index, value, unit);
     else if (!attribute->lenient && !fc_attribute_is_missing(text))
-        fc_builder_fail(builder, FC_E_FORMAT,
-                        "the edge between '%.30s' and '%.30s': '%.*s' in %.30s is not a %s; "
-                        "correct it, or use --%s-attribute with another name or none",
-                        fc_builder_label(builder, edge->from), fc_builder_label(builder, edge->to),
-                        text.len < 30 ? (int)text.len : 30, (const char *)text.data,
-                        attribute->name, latency ? "latency" : "link speed",
-                        latency ? "latency" : "bandwidth");
+        fc_builder_fail(
+            builder, FC_E_FORMAT,
+            "the edge between '%.30s' and '%.30s': '%.*s' in %.30s is not a %s; "
+            "correct it, or use --%s-attribute with another name or none",
+            fc_builder_node_label(builder, edge->from), fc_builder_node_label(builder, edge->to),
+            text.len < 30 ? (int)text.len : 30, (const char *)text.data, attribute->name,
+            latency ? "latency" : "link speed", latency ? "latency" : "bandwidth");
 }
 
 static void set_coordinate(struct fc_raw_node *node, enum fc_role role, double degrees)

@@ -161,8 +161,8 @@ uint32_t fc_builder_find_or_add_node(struct fc_builder *builder, struct fc_span 
 uint32_t fc_builder_add_edge(struct fc_builder *builder, uint32_t from, uint32_t to);
 
 /* The number of the node or edge attribute with this name, which is added if it is new. */
-uint16_t fc_builder_attribute(struct fc_builder *builder, enum fc_graph_element element,
-                              struct fc_span name);
+uint16_t fc_builder_find_or_add_attribute(struct fc_builder *builder, enum fc_graph_element element,
+                                          struct fc_span name);
 
 /* These set an attribute of the node or edge `index`. Empty text and NAN mean no value. */
 void fc_builder_set_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
@@ -174,7 +174,7 @@ void fc_builder_set_number(struct fc_builder *builder, uint16_t attribute_id, ui
 void fc_builder_set_graph_text(struct fc_builder *builder, const char *name, const char *text);
 
 /* The label or identifier of a node, for messages. */
-const char *fc_builder_label(const struct fc_builder *builder, uint32_t node);
+const char *fc_builder_node_label(const struct fc_builder *builder, uint32_t node);
 
 /* Replaces control characters with spaces, and invalid UTF-8 with question marks. */
 void fc_import_make_printable(char *text);

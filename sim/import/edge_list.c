@@ -127,7 +127,7 @@ static bool looks_like_header(const struct fc_delimited_reader *first)
 
 static void add_column(struct fc_builder *builder, struct columns *columns, struct fc_span name)
 {
-    uint16_t attribute = fc_builder_attribute(builder, FC_GRAPH_EDGES, name);
+    uint16_t attribute = fc_builder_find_or_add_attribute(builder, FC_GRAPH_EDGES, name);
     if (fc_builder_check_alloc(builder,
                                fc_list_room(columns->attributes, columns->count, columns->cap)))
         columns->attributes[columns->count++] = attribute;
@@ -280,7 +280,8 @@ static void read_dictionary(struct fc_builder *builder, uint32_t edge, struct fc
         if (!fc_span_contains(item, ":"))
             continue;
         struct fc_span name = strip_quotes_and_braces(fc_span_take(&item, ':'));
-        fc_builder_set_text(builder, fc_builder_attribute(builder, FC_GRAPH_EDGES, name), edge,
+        fc_builder_set_text(builder,
+                            fc_builder_find_or_add_attribute(builder, FC_GRAPH_EDGES, name), edge,
                             strip_quotes_and_braces(item));
     }
 }

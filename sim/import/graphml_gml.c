@@ -68,7 +68,8 @@ static void set_value(void *ctx, const struct fc_graph_value *value)
     struct read_state *state = ctx;
     struct fc_builder *builder = state->builder;
     if (value->element != FC_GRAPH_ITSELF && value->index == 0)
-        state->attribute = fc_builder_attribute(builder, value->element, fc_span_str(value->name));
+        state->attribute =
+            fc_builder_find_or_add_attribute(builder, value->element, fc_span_str(value->name));
     if (builder->err != FC_OK)
         return;
 

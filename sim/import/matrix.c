@@ -174,7 +174,7 @@ static const char *latency_unit_name(double unit_us)
 static uint16_t add_latency_attribute(struct fc_builder *builder, struct fc_span corner)
 {
     uint16_t attribute_id =
-        fc_builder_attribute(builder, FC_GRAPH_EDGES, fc_span_str("the matrix"));
+        fc_builder_find_or_add_attribute(builder, FC_GRAPH_EDGES, fc_span_str("the matrix"));
     const char *slash = strrchr(builder->file, '/');
     char text[100];
     if (builder->err != FC_OK)
@@ -260,7 +260,8 @@ void fc_import_read_matrix(struct fc_builder *builder, struct fc_span text, cons
     add_columns(builder, &table, &shape);
     struct fc_span corner = shape.corner && table.count > 0 ? table.fields[0] : fc_span_str("");
     uint16_t latency_attribute = add_latency_attribute(builder, corner);
-    uint16_t name_attribute = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
+    uint16_t name_attribute =
+        fc_builder_find_or_add_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
 
     for (uint32_t row = 0; builder->err == FC_OK && fc_delimited_next_row(&table); row++) {
         builder->line = table.line;

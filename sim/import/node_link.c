@@ -25,7 +25,7 @@ static uint32_t find_or_add_node(struct fc_builder *builder, const json_t *id)
 static void set_attribute(struct fc_builder *builder, enum fc_graph_element element,
                           const char *name, uint32_t index, const json_t *value)
 {
-    uint16_t attribute = fc_builder_attribute(builder, element, fc_span_str(name));
+    uint16_t attribute = fc_builder_find_or_add_attribute(builder, element, fc_span_str(name));
     if (json_is_string(value))
         fc_builder_set_text(builder, attribute, index, span_of(value));
     else if (json_is_number(value))

@@ -57,9 +57,9 @@ static void set_country(struct fc_builder *builder, uint32_t node, struct fc_spa
     if (is_state)
         fc_builder_note(builder, "assumed-countries", 1,
                         "locations that end in two letters are assumed to be in the United States");
-    fc_builder_set_text(builder,
-                        fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("country")), node,
-                        fc_span_str(is_state ? "US" : words));
+    fc_builder_set_text(
+        builder, fc_builder_find_or_add_attribute(builder, FC_GRAPH_NODES, fc_span_str("country")),
+        node, fc_span_str(is_state ? "US" : words));
 }
 
 static void read_router(struct fc_builder *builder, const struct fc_delimited_reader *row)
@@ -72,9 +72,9 @@ static void read_router(struct fc_builder *builder, const struct fc_delimited_re
         char name[2 * FC_TOPOLOGY_NAME_MAX];
         snprintf(name, sizeof name, "%.*s%.*s", (int)location.len - 1,
                  (const char *)location.data + 1, (int)uid.len, (const char *)uid.data);
-        fc_builder_set_text(builder,
-                            fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name")),
-                            node, fc_span_str(name));
+        fc_builder_set_text(
+            builder, fc_builder_find_or_add_attribute(builder, FC_GRAPH_NODES, fc_span_str("name")),
+            node, fc_span_str(name));
         set_country(builder, node, location);
     }
     /* The neighbours are written as <uid>, or as {-uid} if they are external. */
@@ -93,7 +93,8 @@ static void read_router(struct fc_builder *builder, const struct fc_delimited_re
 static uint16_t add_third_column(struct fc_builder *builder)
 {
     const char *slash = strrchr(builder->file, '/'), *name = slash ? slash + 1 : builder->file;
-    uint16_t attribute_id = fc_builder_attribute(builder, FC_GRAPH_EDGES, fc_span_str("column 3"));
+    uint16_t attribute_id =
+        fc_builder_find_or_add_attribute(builder, FC_GRAPH_EDGES, fc_span_str("column 3"));
     if (builder->err != FC_OK || builder->settings.attribute[FC_ROLE_LATENCY])
         return attribute_id;
     struct fc_attribute *attribute = &builder->attributes[attribute_id];

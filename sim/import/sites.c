@@ -139,7 +139,7 @@ static const char *find_abbreviated(const char *text)
         len += added;
         text += strlen(long_form);
     }
-    return fc_country_named(fc_span(name, len));
+    return fc_country_find_by_name(fc_span(name, len));
 }
 
 /* Writes the country's ISO code in upper case. Leaves `code` unchanged if the country is
@@ -156,7 +156,7 @@ static void find_country(const char *text, char code[4])
         found = find_abbreviated(text);
     /* Try without a remark in brackets, as in "Myanmar [Burma]". */
     if (!found)
-        found = fc_country_named(fc_ascii_trim(fc_span(text, strcspn(text, "[("))));
+        found = fc_country_find_by_name(fc_ascii_trim(fc_span(text, strcspn(text, "[("))));
     for (size_t i = 0; !found && i < sizeof others / sizeof others[0]; i++)
         if (strcmp(text, others[i][0]) == 0)
             found = others[i][1];

@@ -10,8 +10,9 @@
 static void set_attribute(struct fc_builder *builder, enum fc_graph_element element,
                           const char *name, uint32_t index, struct fc_span text)
 {
-    fc_builder_set_text(builder, fc_builder_attribute(builder, element, fc_span_str(name)), index,
-                        text);
+    fc_builder_set_text(builder,
+                        fc_builder_find_or_add_attribute(builder, element, fc_span_str(name)),
+                        index, text);
 }
 
 /* A capacity of 0 means that none is installed, so the speed stays unknown. */

@@ -191,8 +191,8 @@ static void convert(struct fc_builder *builder, struct fc_raw_edge *edge, enum f
                         "the edge between '%.30s' and '%.30s': %g in %.30s is not a latency from 0 "
                         "to 60 s; use --latency-unit, or --latency-attribute with another name or "
                         "none",
-                        fc_builder_label(builder, edge->from), fc_builder_label(builder, edge->to),
-                        given, attribute->name);
+                        fc_builder_node_label(builder, edge->from),
+                        fc_builder_node_label(builder, edge->to), given, attribute->name);
 }
 
 static void note_unused(struct fc_builder *builder)

@@ -13,7 +13,7 @@ static enum fc_err export_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
     if (offer->change != FC_SHEET_ADDED)
         return FC_OK;
-    if (!fc_sheet_is_origin_of(offer->document))
+    if (!fc_sheet_created_document(offer->document))
         abort();
     return fc_sheet_export_add(ctx, &participant, offer->key, 1, offer->document);
 }

@@ -23,9 +23,9 @@ static void read_claims(const struct fc_json_view *claims)
                                           .roles = roles,
                                           .role_count = sizeof roles / sizeof roles[0]};
     struct fc_caller caller;
-    (void)fc_claims_check(&config, claims, "nonce", 1000);
-    (void)fc_claims_complete(&config, claims);
-    fc_claims_identify(&config, claims, &caller);
+    (void)fc_claims_rejection_reason(&config, claims, "nonce", 1000);
+    (void)fc_claims_are_complete(&config, claims);
+    fc_claims_init_caller(&config, claims, &caller);
     if (fc_claims_apply(&config, claims, &caller) == FC_OK && strchr(caller.name, '\n'))
         abort();
 }

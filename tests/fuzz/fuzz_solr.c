@@ -40,8 +40,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     int64_t time_ms;
     require(text != NULL);
     if (fc_solr_parse(&solr, text)) {
-        require(!solr.error[0] && solr.terms <= FC_SOLR_TERMS_MAX);
-        require(count_terms(&solr, solr.root) == solr.terms);
+        require(!solr.error[0] && solr.term_count <= FC_SOLR_TERMS_MAX);
+        require(count_terms(&solr, solr.root) == solr.term_count);
     } else {
         require(solr.error[0] != '\0');
     }

@@ -149,9 +149,9 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
 
     if (named_count > 0 && !output_formats[output_format].has_graphs) {
         char message[96];
-        fc_rdf_format(message, sizeof message,
-                      "%s has no named graphs: graph names omitted (trig and nquads keep them)",
-                      output_formats[output_format].name);
+        fc_rdf_snprintf(message, sizeof message,
+                        "%s has no named graphs: graph names omitted (trig and nquads keep them)",
+                        output_formats[output_format].name);
         (void)fc_rdf_diagnostics_add(&conversion->diagnostics, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_rdf_term(rdf, quads->graph).text, fc_span_str(message));
         enum fc_err err = fc_rdf_join_graphs(rdf);

@@ -50,7 +50,7 @@ static enum fc_exit download(struct fc_cli *cli, const struct input *input,
     struct fc_hash charter = {{0}};
     enum fc_exit status = fc_member_open(cli, url, &member);
     if (status == FC_EXIT_OK)
-        status = fc_member_records(member, input->token_file, &file.bytes, &charter);
+        status = fc_member_fetch_records(member, input->token_file, &file.bytes, &charter);
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_record_file_split(&file);
         if (err == FC_OK)

@@ -297,7 +297,7 @@ static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *inpu
     if (status == FC_EXIT_OK && !input->common.records) {
         /* Remove the handled items from HOME/applications. Then rewrite the file without the
          * complete records, or delete it if nothing is left. */
-        fc_outcome_drop(cli, review);
+        fc_outcome_remove_handled(cli, review);
         status = fc_outcome_save(cli, path, false, NULL, review, &records_in_file);
         if (status == FC_EXIT_OK && records_in_file == 0 && first_written > 0)
             unlink(path);

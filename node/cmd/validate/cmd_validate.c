@@ -130,9 +130,9 @@ static enum fc_err report_shapes(const struct fc_shape_paths *paths,
                                : FC_VALIDATE_UNCHECKED,
                            "%s", notices[i].text);
 
-    enum fc_err err = fc_shape_mistakes(paths->loaded.shapes, add_shape_mistake, &outcome);
+    enum fc_err err = fc_shape_mistakes_report(paths->loaded.shapes, add_shape_mistake, &outcome);
     if (err == FC_OK)
-        err = fc_shape_mistakes(paths->loaded.vocabulary, add_shape_mistake, &outcome);
+        err = fc_shape_mistakes_report(paths->loaded.vocabulary, add_shape_mistake, &outcome);
     const enum fc_err report_err = fc_validate_report_add_outcome(report, &outcome);
     return err == FC_OK ? report_err : err;
 }

@@ -15,9 +15,9 @@ static const char *copy_file_name(struct fc_validate_data *data, const char *fil
     const size_t size = strlen(file) + 16;
     char *name = fc_arena_alloc(&data->catalogue.file_names, size);
     if (name && line > 1)
-        fc_rdf_format(name, size, "%s:%u", file, line);
+        fc_rdf_snprintf(name, size, "%s:%u", file, line);
     else if (name)
-        fc_rdf_format(name, size, "%s", file);
+        fc_rdf_snprintf(name, size, "%s", file);
     return name;
 }
 
@@ -61,7 +61,7 @@ static enum fc_err add_document(struct fc_validate_data *data, const char *base,
     for (const struct fc_envelope_part *part = envelope.texts.first; part && err == FC_OK;
          part = part->next) {
         /* A JWT's payload is not in the file as plain JSON, so it is serialised for the parser. */
-        const bool encoded = envelope.bare_jwt || part->json != envelope.root;
+        const bool encoded = envelope.is_bare_jwt || part->json != envelope.root;
         fc_buf_clear(&text);
         if (encoded)
             fc_json_view_write(part->json, &text);
@@ -120,9 +120,9 @@ bool fc_validate_data_check(const struct fc_validate_data *data, enum fc_err err
     const struct fc_error *error = &data->error;
     char place[32] = "";
     if (error->line > 0 && error->column > 0)
-        fc_rdf_format(place, sizeof place, ":%u:%u", error->line, error->column);
+        fc_rdf_snprintf(place, sizeof place, ":%u:%u", error->line, error->column);
     else if (error->line > 0)
-        fc_rdf_format(place, sizeof place, ":%u", error->line);
+        fc_rdf_snprintf(place, sizeof place, ":%u", error->line);
     if (err == FC_E_FORMAT)
         fc_validate_notice(outcome, FC_VALIDATE_UNREADABLE, "%s%s: %s", data->file, place,
                            error->text);
@@ -131,8 +131,8 @@ bool fc_validate_data_check(const struct fc_validate_data *data, enum fc_err err
     return err == FC_OK;
 }
 
-void fc_validate_data_notices(const struct fc_validate_data *data,
-                              struct fc_validate_outcome *outcome)
+void fc_validate_data_add_notices(const struct fc_validate_data *data,
+                                  struct fc_validate_outcome *outcome)
 {
     const struct fc_catalogue *catalogue = &data->catalogue;
     fc_validate_diagnostics(outcome, &catalogue->odds);
@@ -159,9 +159,10 @@ static unsigned title_rank(struct fc_span iri)
     return 0;
 }
 
-enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_id node,
-                                   const struct fc_short_names *names, struct fc_buf *class_name,
-                                   struct fc_validate_entry *entry)
+enum fc_err fc_validate_data_describe_entry(const struct fc_validate_data *data, fc_rdf_id node,
+                                            const struct fc_short_names *names,
+                                            struct fc_buf *class_name,
+                                            struct fc_validate_entry *entry)
 {
     const struct fc_rdf *rdf = data->catalogue.rdf;
     size_t count;

@@ -33,16 +33,17 @@ bool fc_validate_data_check(const struct fc_validate_data *data, enum fc_err err
                             struct fc_validate_outcome *outcome);
 
 /* Adds notices for what the readers repaired or skipped. */
-void fc_validate_data_notices(const struct fc_validate_data *data,
-                              struct fc_validate_outcome *outcome);
+void fc_validate_data_add_notices(const struct fc_validate_data *data,
+                                  struct fc_validate_outcome *outcome);
 
 /* Fills `entry` with the IRI, title and class of a node, for the heading in the report. The graph
  * must be sorted. The class is abbreviated with the prefixes in `names` and stored in `class_name`.
  * The entry's strings point into the graph and into that buffer. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_validate_data_entry(const struct fc_validate_data *data, fc_rdf_id node,
-                                               const struct fc_short_names *names,
-                                               struct fc_buf *class_name,
-                                               struct fc_validate_entry *entry);
+FC_MUST_USE enum fc_err fc_validate_data_describe_entry(const struct fc_validate_data *data,
+                                                        fc_rdf_id node,
+                                                        const struct fc_short_names *names,
+                                                        struct fc_buf *class_name,
+                                                        struct fc_validate_entry *entry);
 void fc_validate_data_finish(struct fc_validate_data *data);
 
 /* Adds a finding for each departure of a unit's credentials from the W3C data model. */

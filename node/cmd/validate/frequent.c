@@ -70,7 +70,7 @@ void fc_validate_frequent_put(struct fc_validate_frequent *frequent, struct fc_b
     for (size_t i = 0; i < frequent->count && i < KINDS_SHOWN && frequent->kinds[i].count > 1;
          i++) {
         char count[32];
-        fc_rdf_format(count, sizeof count, "%8" PRIu64 "  ", frequent->kinds[i].count);
+        fc_rdf_snprintf(count, sizeof count, "%8" PRIu64 "  ", frequent->kinds[i].count);
         fc_buf_text(out, i == 0 ? "Most frequent:\n" : "");
         fc_buf_text(out, count);
         fc_buf_text(out, frequent->kinds[i].text);

@@ -18,7 +18,7 @@ enum { FOLDER_LEVELS = 32 };
 struct reading {
     struct fc_validate_inputs *inputs;
     const char *file;
-    enum fc_err err; /* the first error that the `fault` callback returned */
+    enum fc_err err; /* the first error that the `on_unreadable` callback returned */
 };
 
 static bool has_extension(const char *path, const char *const *extensions)
@@ -65,7 +65,7 @@ static void on_error(void *ctx, const char *place, const char *text)
 {
     struct reading *reading = ctx;
     if (reading->err == FC_OK)
-        reading->err = reading->inputs->fault(reading->inputs->ctx, place, text);
+        reading->err = reading->inputs->on_unreadable(reading->inputs->ctx, place, text);
 }
 
 static enum fc_err on_document(void *ctx, unsigned line, unsigned column, struct fc_span bytes)
@@ -81,7 +81,7 @@ static void on_split_error(void *ctx, unsigned line, unsigned column, const char
 {
     const struct reading *reading = ctx;
     char place[1024];
-    fc_rdf_format(place, sizeof place, "%s:%u:%u", reading->file, line, column);
+    fc_rdf_snprintf(place, sizeof place, "%s:%u:%u", reading->file, line, column);
     on_error(ctx, place, text);
 }
 
@@ -136,7 +136,7 @@ static enum fc_err read_file(struct fc_validate_inputs *inputs, const char *path
     else if (err == FC_OK)
         err = inputs->each(inputs->ctx, &unit);
     else if (err != FC_E_NOMEM)
-        err = inputs->fault(inputs->ctx, path, strerror(errno));
+        err = inputs->on_unreadable(inputs->ctx, path, strerror(errno));
     fc_spill_text_finish(&file);
     return err;
 }
@@ -147,10 +147,11 @@ static enum fc_err read_folder(struct fc_validate_inputs *inputs, const char *pa
 {
     struct fc_directory files;
     if (level == FOLDER_LEVELS)
-        return inputs->fault(inputs->ctx, path, "folders are nested more than 32 levels deep");
+        return inputs->on_unreadable(inputs->ctx, path,
+                                     "folders are nested more than 32 levels deep");
     enum fc_err err = fc_directory_list_if_any(path, FC_DIRECTORY_VISIBLE, &files);
     if (err == FC_E_IO)
-        err = inputs->fault(inputs->ctx, path, strerror(errno));
+        err = inputs->on_unreadable(inputs->ctx, path, strerror(errno));
     for (size_t i = 0; i < files.count && err == FC_OK; i++)
         err = read_path(inputs, files.entries[i].path, level + 1);
     fc_directory_finish(&files);
@@ -175,6 +176,6 @@ enum fc_err fc_validate_inputs_read(struct fc_validate_inputs *inputs, const cha
     enum fc_err err = read_path(inputs, path, 0);
     if (err != FC_OK || inputs->files > before)
         return err;
-    return inputs->fault(inputs->ctx, path,
-                         "the folder has no file with the extension of a supported format");
+    return inputs->on_unreadable(inputs->ctx, path,
+                                 "the folder has no file with the extension of a supported format");
 }

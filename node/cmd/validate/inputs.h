@@ -21,7 +21,7 @@ struct fc_validate_inputs {
     bool detect; /* look for credentials and NDJSON; false if the format was named */
     enum fc_err (*each)(void *ctx, const struct fc_validate_unit *unit);
     /* Called for input that cannot be read. Reading goes on if it returns FC_OK. */
-    enum fc_err (*fault)(void *ctx, const char *place, const char *text);
+    enum fc_err (*on_unreadable)(void *ctx, const char *place, const char *text);
     /* How many files were read, and how many in folders were skipped because of their names. */
     uint64_t files, skipped;
 };

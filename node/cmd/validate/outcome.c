@@ -70,9 +70,9 @@ static void add_diagnostic(struct fc_validate_outcome *outcome, enum fc_rdf_diag
     fc_rdf_diagnostic_format(kind, fc_span_str(diagnostic->text), fc_span_str(diagnostic->instead),
                              text, sizeof text);
     if (diagnostic->line > 0)
-        fc_rdf_format(line, sizeof line, ":%u", diagnostic->line);
+        fc_rdf_snprintf(line, sizeof line, ":%u", diagnostic->line);
     if (diagnostic->count > 1)
-        fc_rdf_format(times, sizeof times, " (%" PRIu64 " times)", diagnostic->count);
+        fc_rdf_snprintf(times, sizeof times, " (%" PRIu64 " times)", diagnostic->count);
     fc_validate_notice(
         outcome, kind == FC_RDF_DIAGNOSTIC_UNREAD ? FC_VALIDATE_UNREADABLE : FC_VALIDATE_INPUT,
         "%s%s: %s%s", diagnostic->file ? diagnostic->file : "input", line, text, times);

@@ -70,7 +70,7 @@ static void put_place(struct fc_violation_phrase *out, const struct fc_rdf_locat
 {
     put_between(out, "", location->file, NAME_BYTES, "");
     if (location->line > 0) {
-        fc_phrase_add(out, location->row ? ", row " : ":");
+        fc_phrase_add(out, location->is_row ? ", row " : ":");
         fc_phrase_number(out, location->line);
     }
 }
@@ -128,11 +128,11 @@ static void put_json(struct fc_validate_report *report, const struct fc_validate
         fc_json_uint(json, "line", finding->location.line);
     else
         fc_json_null(json, "line");
-    if (finding->location.line > 0 && finding->location.row)
+    if (finding->location.line > 0 && finding->location.is_row)
         fc_json_uint(json, "row", finding->location.line);
     else
         fc_json_null(json, "row");
-    fc_violation_members(json, &finding->violation);
+    fc_violation_write_members(json, &finding->violation);
     fc_json_end(json);
     fc_phrase_add(&report->out, count_findings(report) > 0 ? ",\n" : "\n");
     record_error(report, fc_json_write(json, &report->out.text));

@@ -193,7 +193,7 @@ enum fc_exit fc_validate_run(const struct fc_validate_plan *plan, struct fc_vali
                                         .detect = !plan->reading.format.syntax &&
                                                   !plan->reading.format.converter,
                                         .each = schedule_unit,
-                                        .fault = report_unreadable};
+                                        .on_unreadable = report_unreadable};
 
     scheduler.validators = create_validators(&scheduler);
     enum fc_err err = FC_E_NOMEM;

@@ -70,8 +70,8 @@ static void add_findings(struct rule_check *check, const struct fc_conformance *
     if (!check->lines_indexed)
         fc_validate_record_error(outcome, fc_rdf_lines_select(&check->data->lines, NULL));
     check->lines_indexed = true;
-    fc_validate_record_error(outcome,
-                             fc_validate_data_entry(check->data, node, NULL, &class_name, &entry));
+    fc_validate_record_error(
+        outcome, fc_validate_data_describe_entry(check->data, node, NULL, &class_name, &entry));
     entry.iri = iri;
     if (!entry.class_name)
         entry.class_name = conformance->kind;
@@ -146,7 +146,7 @@ static enum fc_err validate_document(void *ctx, const struct fc_validate_unit *u
     enum fc_err err = fc_document_validator_run(check.validator, &input, &conformance);
     if (err != FC_OK)
         return err;
-    fc_rdf_format(name, sizeof name, "%s:%u", unit->file, unit->line);
+    fc_rdf_snprintf(name, sizeof name, "%s:%u", unit->file, unit->line);
     add_notices(&check, &conformance, name);
     if (conformance.result_count == 0)
         return FC_OK;
@@ -249,7 +249,7 @@ static void validate_catalogue(struct rule_check *check)
     const struct fc_dcat_split split = {
         .ctx = check, .each = validate_entry, .fault = add_split_fault};
     char cause[400];
-    fc_validate_data_notices(check->data, check->outcome);
+    fc_validate_data_add_notices(check->data, check->outcome);
     if (fc_dcat_count(catalogue->rdf) == 0)
         fc_validate_notice(check->outcome, FC_VALIDATE_UNREADABLE, "%s: %s", check->data->name,
                            fc_cause_no_entries(catalogue, cause, sizeof cause));
@@ -296,7 +296,7 @@ void fc_validate_unit_with_rules(struct fc_document_validator *validator,
     struct fc_validate_data data = {.name = NULL};
     struct rule_check check = {.validator = validator, .reading = reading, .outcome = outcome};
     struct fc_validate_inputs inputs = {
-        .ctx = &check, .each = validate_document, .fault = add_unreadable};
+        .ctx = &check, .each = validate_document, .on_unreadable = add_unreadable};
     /* A unit with a line is a single document. A whole file is parsed first, to see what it
      * holds. */
     if (unit->line > 0) {

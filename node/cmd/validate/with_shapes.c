@@ -103,9 +103,9 @@ static void add_findings(const struct fc_validate_shapes *shapes, struct fc_vali
                                               .nested = list[i].entry != result->focus_id ||
                                                         list[i].entry == FC_RDF_NONE};
         if (finding.first)
-            fc_validate_record_error(
-                outcome,
-                fc_validate_data_entry(data, list[i].entry, shapes->names, &class_name, &entry));
+            fc_validate_record_error(outcome, fc_validate_data_describe_entry(data, list[i].entry,
+                                                                              shapes->names,
+                                                                              &class_name, &entry));
         finding.entry = entry;
         fc_validate_record_error(outcome,
                                  fc_violation_describe(result, data->catalogue.rdf, shapes->names,
@@ -323,7 +323,7 @@ void fc_validate_with_shapes(const struct fc_validate_shapes *shapes,
     struct fc_shacl_report report = {0};
     size_t statements;
     fc_validate_record_error(outcome, prepare_graph(shapes, data));
-    fc_validate_data_notices(data, outcome);
+    fc_validate_data_add_notices(data, outcome);
     if (outcome->err != FC_OK)
         return;
     (void)fc_rdf_all(data->catalogue.rdf, &statements);

@@ -87,7 +87,7 @@ void fc_attested_certifications_json(struct fc_json *json, struct fc_attestation
                                      uint64_t now_ms)
 {
     for (uint32_t i = 0; i < attestations.count; i++) {
-        if (!fc_attestation_is_certificate(&attestations.items[i]))
+        if (!fc_attestation_is_certification(&attestations.items[i]))
             continue;
         fc_json_object(json, NULL);
         fc_json_text(json, "name", attestations.items[i].scheme->name);

@@ -24,7 +24,7 @@ void fc_attested_certifications_json(struct fc_json *json, struct fc_attestation
 /* Whether the attestation is shown as a certification of the offer, such as ISO 27001. It must have
  * no problem, and be about the offer rather than its provider. This has nothing to do with a
  * participant's membership certificate. */
-static inline bool fc_attestation_is_certificate(const struct fc_attestation *attestation)
+static inline bool fc_attestation_is_certification(const struct fc_attestation *attestation)
 {
     return attestation->problem == FC_PROBLEM_NONE && attestation->kind != FC_ATTESTATION_PROVIDER;
 }

@@ -124,7 +124,7 @@ static void put_certificates(const struct writer *writer, const struct fc_descri
     const struct fc_desc_certificates claimed = about->certificates;
     bool has_certificates = claimed.count > 0;
     for (uint32_t i = 0; i < about->attestations.count; i++)
-        has_certificates |= fc_attestation_is_certificate(&about->attestations.items[i]);
+        has_certificates |= fc_attestation_is_certification(&about->attestations.items[i]);
     if (!has_certificates)
         return;
 

@@ -238,7 +238,7 @@ static enum fc_err add_part_if_present(struct planner *planner, uint64_t prefix,
     const bool exists = err == FC_OK && entry_exists(&part.found);
     related_finish(&part);
     if (exists)
-        err = fc_rewrite_retain(planner->rewrite, &key);
+        err = fc_rewrite_copy_into_batch(planner->rewrite, &key);
     if (exists && err == FC_OK)
         err = add_part_key(planner, key);
     free(text);
@@ -261,7 +261,7 @@ static enum fc_err probe_part_keys(struct planner *planner)
 static enum fc_err add_op(struct planner *planner, enum fc_op_kind kind, struct fc_span key)
 {
     struct fc_part_plan *plan = planner->plan;
-    if (fc_rewrite_retain(planner->rewrite, &key) != FC_OK ||
+    if (fc_rewrite_copy_into_batch(planner->rewrite, &key) != FC_OK ||
         !fc_list_room_of(plan->parts, plan->count))
         return FC_E_NOMEM;
     plan->parts[plan->count++] =
@@ -277,7 +277,7 @@ static enum fc_err set_document(struct planner *planner, struct fc_planned_op *p
 {
     put->op.size = document.len;
     put->content = (struct fc_content){.key_hash = put->op.key_hash, .bytes = document};
-    return fc_rewrite_retain(planner->rewrite, &put->content.bytes);
+    return fc_rewrite_copy_into_batch(planner->rewrite, &put->content.bytes);
 }
 
 /* Plans a put of a part, or replaces the dataset's document if `key` is the dataset's own. */
@@ -317,7 +317,7 @@ static enum fc_err add_move(struct planner *planner, struct related_entry *part,
     if (err == FC_OK && *bytes > FC_REWRITE_BYTES_MAX)
         return refuse(planner, FC_E_BOUND, FC_DATASET_TOO_LARGE_TO_MOVE);
     if (err == FC_OK)
-        err = fc_rewrite_retain(planner->rewrite, &key); /* for its terminating NUL */
+        err = fc_rewrite_copy_into_batch(planner->rewrite, &key); /* for its terminating NUL */
     if (err != FC_OK)
         return err;
     return add_put(planner, (const char *)key.data, document);

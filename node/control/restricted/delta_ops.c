@@ -31,7 +31,7 @@ static bool take_ownership(struct fc_encrypted_batch *out, void *memory)
     return true;
 }
 
-enum fc_err fc_rewrite_retain(struct fc_group_rewrite *rewrite, struct fc_span *bytes)
+enum fc_err fc_rewrite_copy_into_batch(struct fc_group_rewrite *rewrite, struct fc_span *bytes)
 {
     uint8_t *copy = fc_span_dup(*bytes);
     if (!take_ownership(rewrite->out, copy))

@@ -24,13 +24,13 @@ static enum fc_err add_members(struct fc_group_rewrite *rewrite, struct fc_group
 
     for (uint32_t i = 0; i < audience->member_count; i++) {
         const struct fc_hash *id = &audience->members[i];
-        if (!fc_hash_eq(id, &rewrite->owner.participant) && !fc_roster_member(group, id))
+        if (!fc_hash_eq(id, &rewrite->owner.participant) && !fc_roster_find_group_member(group, id))
             members[count++] = (struct fc_restricted_member){.participant = *id};
     }
 
     /* Sort the list, and drop members that the request named twice. */
     group->member_count = count;
-    fc_roster_sort(group);
+    fc_roster_sort_group_members(group);
     group->member_count = 0;
     for (size_t i = 0; i < count; i++)
         if (i == 0 || !fc_hash_eq(&members[i].participant, &members[i - 1].participant))
@@ -127,7 +127,8 @@ static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *
     enum fc_err err = fc_rewrite_use_group(rewrite, name, &draft);
     for (uint32_t i = 0; i < audience->member_count && err == FC_OK; i++) {
         struct fc_restricted_group *group = &draft->group;
-        struct fc_restricted_member *member = fc_roster_member(group, &audience->members[i]);
+        struct fc_restricted_member *member =
+            fc_roster_find_group_member(group, &audience->members[i]);
         if (fc_hash_eq(&audience->members[i], &rewrite->owner.participant)) {
             return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
                                        "a provider is always a member of its own groups");
@@ -173,10 +174,10 @@ static enum fc_err delete_group(struct fc_group_rewrite *rewrite, const char *na
      * holds the key hashes of the groups' entries. */
     struct fc_restricted_id id = fc_restricted_group_id(&index->naming_secret, fc_span_str(name));
     struct fc_hash key_hash = fc_key_hash(fc_span_str(id.text));
-    struct fc_restricted_member *row = fc_roster_member(index, &key_hash);
+    struct fc_restricted_member *row = fc_roster_find_group_member(index, &key_hash);
     if (row) {
         *row = index->members[--index->member_count];
-        fc_roster_sort(index);
+        fc_roster_sort_group_members(index);
         rewrite->index_is_changed = true;
     }
     return fc_rewrite_delete(rewrite, fc_span_str(id.text));
@@ -186,7 +187,7 @@ static enum fc_err publish_reading_key(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_key *wanted = &rewrite->request->audience.reading_key;
-    if (owner->has_key && fc_key_eq(&owner->key.public_key, wanted))
+    if (owner->has_secret_key && fc_key_eq(&owner->key.public_key, wanted))
         return FC_OK;
     enum fc_err err =
         fc_reading_key_load(owner->context.home, &owner->participant, wanted, &owner->key);

@@ -90,9 +90,9 @@ enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner)
     enum fc_err err =
         fc_roster_published_key(owner->context.replica, &owner->participant, &published);
     owner->has_published_key = err != FC_E_MISSING;
-    owner->has_key = err == FC_OK && owner->context.home &&
-                     fc_reading_key_load(owner->context.home, &owner->participant, &published,
-                                         &owner->key) == FC_OK;
+    owner->has_secret_key = err == FC_OK && owner->context.home &&
+                            fc_reading_key_load(owner->context.home, &owner->participant,
+                                                &published, &owner->key) == FC_OK;
     return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
@@ -150,7 +150,7 @@ enum fc_err fc_group_owner_load(struct fc_group_owner *owner, const struct fc_ha
     *out = (struct fc_restricted_group){0};
     *is_stale = false;
     enum fc_err err = read_stored(owner, key_hash, &stored);
-    if (err == FC_OK && !owner->has_key)
+    if (err == FC_OK && !owner->has_secret_key)
         err = FC_E_DENIED;
     if (err == FC_OK)
         err = fc_restricted_group_recover(fc_buf_span(&stored.document), &stored.place,

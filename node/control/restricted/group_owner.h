@@ -32,7 +32,7 @@ struct fc_group_owner {
     struct fc_restricted_group index; /* the decrypted group index */
     bool index_is_stale;    /* the index was encrypted with a reading key that has been replaced */
     bool has_published_key; /* the feed has a reading key */
-    bool has_key;           /* the home has the secret half of that key */
+    bool has_secret_key;    /* the home has the secret half of that key */
     struct fc_reading_key key; /* the published reading key, if the home has its secret half */
     /* All of the participant's reading keys in the home, including replaced ones. They are loaded
      * when `key` first fails to open a group. */

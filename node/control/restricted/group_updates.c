@@ -25,7 +25,7 @@ enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite)
                              &document);
     }
     rewrite->owner.has_published_key = err == FC_OK;
-    rewrite->owner.has_key = err == FC_OK;
+    rewrite->owner.has_secret_key = err == FC_OK;
     fc_buf_finish(&document);
     return err;
 }
@@ -33,10 +33,10 @@ enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite)
 enum fc_err fc_rewrite_ensure_reading_key(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
-    if (owner->has_key)
+    if (owner->has_secret_key)
         return FC_OK;
     enum fc_err err = fc_group_owner_find_key(owner);
-    if (err != FC_OK || owner->has_key)
+    if (err != FC_OK || owner->has_secret_key)
         return err;
     if (owner->has_published_key) {
         return fc_group_owner_fail(owner, FC_E_DENIED,
@@ -137,7 +137,7 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
     }
 
     struct fc_hash key_hash = fc_group_owner_group_hash(owner, name);
-    if (err != FC_OK || fc_roster_member(index, &key_hash))
+    if (err != FC_OK || fc_roster_find_group_member(index, &key_hash))
         return err;
     if (index->member_count >= FC_PROVIDER_GROUPS_MAX) {
         return fc_group_owner_fail(owner, FC_E_BOUND,
@@ -151,7 +151,7 @@ static enum fc_err add_to_index(struct fc_group_rewrite *rewrite, const char *na
     index->members = rows;
     /* In the index, a member's `participant` holds the key hash of a group's entry. */
     rows[index->member_count++] = (struct fc_restricted_member){.participant = key_hash};
-    fc_roster_sort(index);
+    fc_roster_sort_group_members(index);
     rewrite->index_is_changed = true;
     return FC_OK;
 }
@@ -263,7 +263,7 @@ enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
     struct fc_group_check *check = &rewrite->out->check;
     struct fc_feed feed;
     /* Nothing can be refreshed unless the participant has groups and this node can decrypt them. */
-    if (!owner->has_index || owner->index_err != FC_OK || !owner->has_key)
+    if (!owner->has_index || owner->index_err != FC_OK || !owner->has_secret_key)
         return FC_OK;
 
     /* Describe the state in which the groups are checked, for the cache (group_check_cache.h). */

@@ -238,7 +238,7 @@ enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provi
                            const struct fc_hash *participant, enum fc_reader_state *state,
                            struct fc_key *key)
 {
-    const struct fc_restricted_member *listed = fc_roster_member(group, participant);
+    const struct fc_restricted_member *listed = fc_roster_find_group_member(group, participant);
     enum fc_err err = find_row(roster, participant, state, key);
     /* No consent is needed for a key that the group already lists, nor for the built-in group,
      * which governors can read anyway by admitting anyone. */
@@ -255,8 +255,8 @@ enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provi
     return err == FC_E_DENIED ? FC_OK : err;
 }
 
-struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
-                                              const struct fc_hash *participant)
+struct fc_restricted_member *fc_roster_find_group_member(const struct fc_restricted_group *group,
+                                                         const struct fc_hash *participant)
 {
     if (group->member_count == 0)
         return NULL;
@@ -264,7 +264,7 @@ struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *
                    fc_compare_hashes);
 }
 
-void fc_roster_sort(struct fc_restricted_group *group)
+void fc_roster_sort_group_members(struct fc_restricted_group *group)
 {
     if (group->member_count > 1)
         qsort(group->members, group->member_count, sizeof *group->members, fc_compare_hashes);
@@ -284,7 +284,7 @@ static enum fc_err rebuild_built_in_group(struct fc_roster *roster, const struct
         struct fc_roster_row *row = &roster->rows[i];
         err = load_reading_key(roster, row);
         if (row->state == FC_READER_READS && !fc_hash_eq(&row->participant, provider)) {
-            *grew = *grew || !fc_roster_member(group, &row->participant);
+            *grew = *grew || !fc_roster_find_group_member(group, &row->participant);
             members[count++] = (struct fc_restricted_member){row->participant, row->key};
         }
     }

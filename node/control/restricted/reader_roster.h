@@ -82,9 +82,9 @@ FC_MUST_USE enum fc_err fc_roster_update(struct fc_roster *roster, const struct 
                                          enum fc_roster_change *change);
 
 /* The member with this id, or NULL. Members are sorted by id. */
-struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
-                                              const struct fc_hash *participant);
+struct fc_restricted_member *fc_roster_find_group_member(const struct fc_restricted_group *group,
+                                                         const struct fc_hash *participant);
 /* Sorts the group's members by id. */
-void fc_roster_sort(struct fc_restricted_group *group);
+void fc_roster_sort_group_members(struct fc_restricted_group *group);
 
 #endif

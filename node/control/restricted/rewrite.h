@@ -81,7 +81,8 @@ FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct 
                                        const char *media_type, struct fc_buf *document);
 
 /* Replaces `*bytes` with a copy that lasts as long as the batch. */
-FC_MUST_USE enum fc_err fc_rewrite_retain(struct fc_group_rewrite *rewrite, struct fc_span *bytes);
+FC_MUST_USE enum fc_err fc_rewrite_copy_into_batch(struct fc_group_rewrite *rewrite,
+                                                   struct fc_span *bytes);
 /* Adds a deletion. Copies `key`. */
 FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
 

@@ -73,7 +73,8 @@ static enum fc_err check_request(struct fc_group_rewrite *rewrite)
     }
 
     const struct fc_group_context *context = &rewrite->owner.context;
-    if (fc_foreign_heads_block(context->home, context->replica, &request->author->participant)) {
+    if (fc_foreign_heads_prevent_signing(context->home, context->replica,
+                                         &request->author->participant)) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
                                    "the feed's last versions were signed with a key that the "
                                    "governors set: " FC_FOREIGN_HEADS_REMEDY);

@@ -199,8 +199,8 @@ static enum fc_err examine_changed_offers(struct subscription *subscription)
 {
     struct fc_buf changed = {0};
     bool more = false;
-    enum fc_err err = fc_offer_changes(subscription->call->replica, &subscription->changes,
-                                       REQUEST_ENTRIES_MAX, &changed, &more);
+    enum fc_err err = fc_offer_read_changes(subscription->call->replica, &subscription->changes,
+                                            REQUEST_ENTRIES_MAX, &changed, &more);
     /* The buffer holds pairs of participant and key hash. */
     const struct fc_hash *hashes = (const struct fc_hash *)(const void *)changed.data;
     for (size_t i = 0; err == FC_OK && i < changed.len / sizeof *hashes; i += 2)

@@ -28,7 +28,7 @@ enum fc_err fc_service_survey(struct fc_call *call)
         fc_message_put_hash(&call->body, &nodes[i].participant);
         fc_pack_uint(&call->body, nodes[i].state);
         /* whether this node's operator runs that node too */
-        fc_pack_uint(&call->body, nodes[i].own);
+        fc_pack_uint(&call->body, nodes[i].same_operator);
         fc_pack_bin(&call->body, fc_span(certificate->recovery_key.b, sizeof(struct fc_key)));
         fc_pack_str(&call->body, certificate->name);
     }

@@ -123,7 +123,7 @@ static unsigned reap(struct fc_harvests *harvests)
 
 static bool must_wait(const struct fc_harvests *harvests, const struct due *source)
 {
-    struct fc_harvest_turn turns[FC_HARVESTS_MAX];
+    struct fc_running_harvest turns[FC_HARVESTS_MAX];
     size_t count = 0;
     uint64_t now_us = fc_clock_mono_us();
     for (size_t i = 0; i < FC_HARVESTS_MAX; i++) {
@@ -133,7 +133,7 @@ static bool must_wait(const struct fc_harvests *harvests, const struct due *sour
         if (strcmp(running->name, source->name) == 0)
             return true;
         turns[count++] =
-            (struct fc_harvest_turn){running->host, (now_us - running->started_us) / 1000};
+            (struct fc_running_harvest){running->host, (now_us - running->started_us) / 1000};
     }
     return !fc_harvest_may_start(turns, count, source->host);
 }
@@ -319,7 +319,7 @@ void fc_harvests_destroy(struct fc_harvests *harvests)
 
 /* -- harvest turns ----------------------------------------------------------------------------- */
 
-bool fc_harvest_may_start(const struct fc_harvest_turn *running, size_t count, uint32_t host)
+bool fc_harvest_may_start(const struct fc_running_harvest *running, size_t count, uint32_t host)
 {
     size_t quick = 0, same_host = 0;
     uint64_t youngest_ms = UINT64_MAX;

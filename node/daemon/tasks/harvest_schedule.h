@@ -26,13 +26,13 @@ enum {
 };
 
 /* A running harvest. */
-struct fc_harvest_turn {
+struct fc_running_harvest {
     uint32_t host; /* hash of the host name */
     uint64_t age_ms;
 };
 
 /* Whether a harvest of `host` may start beside the running ones. Few run at once, and one per host,
  * but a slow harvest stops counting after a while, so that it does not hold up the others. */
-bool fc_harvest_may_start(const struct fc_harvest_turn *running, size_t count, uint32_t host);
+bool fc_harvest_may_start(const struct fc_running_harvest *running, size_t count, uint32_t host);
 
 #endif

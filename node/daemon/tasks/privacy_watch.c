@@ -40,10 +40,10 @@ void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_servi
     /* The epoch is a number that identifies the store's log of arrived records, and the saved state
      * uses it to recognise its store. If it differs, the store may have been replaced. A new or
      * restored store is treated as private until it has synced. */
-    if (!has_state_file || state->epoch != epoch) {
+    if (!has_state_file || state->store_epoch != epoch) {
         state->awaiting_sync = state->awaiting_sync || fc_restored_pending(service->home) ||
                                is_new_store(service, has_state_file);
-        state->epoch = epoch;
+        state->store_epoch = epoch;
         watch->unsaved = true;
     }
     fc_privacy_watch_run(watch, setting, 0);

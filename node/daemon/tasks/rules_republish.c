@@ -35,7 +35,7 @@ static enum fc_err publish(const struct run *run, const struct fc_hash *hash, st
                    "no feed carries a part of the federation's rules, and this node cannot: %s",
                    fc_err_text(code));
     run->carrier->warned = code != FC_OK;
-    run->carrier->carrying = code == FC_OK;
+    run->carrier->has_published = code == FC_OK;
     return err;
 }
 
@@ -48,21 +48,22 @@ static enum fc_err check_piece(const struct run *run, const struct fc_hash *hash
     bool is_stored = fc_piece_read_copy(run->service->replica, hash, &stored) == FC_OK;
     bool is_carried = fc_piece_read_from_feeds(run->service->replica, hash, &carried) == FC_OK;
     enum fc_err err = FC_OK;
-    carrier->unsettled = carrier->unsettled || !is_stored || !is_carried;
+    carrier->found_work = carrier->found_work || !is_stored || !is_carried;
     if (!is_stored && is_carried) {
         err = store_piece(run, fc_buf_span(&carried));
     } else if (is_stored && !is_carried && run->may_publish) {
-        /* Wait for this node's turn (republish.h). There is one run a second, so `waited` counts
-         * seconds. */
-        if (!carrier->carrying && carrier->waited < fc_republish_delay_seconds(run->service))
+        /* Wait for this node's turn (republish.h). There is one run a second, so `waited_runs`
+         * counts seconds. */
+        if (!carrier->has_published &&
+            carrier->waited_runs < fc_republish_delay_seconds(run->service))
             err = FC_E_AGAIN;
-        if (!carrier->carrying)
-            carrier->waited++;
+        if (!carrier->has_published)
+            carrier->waited_runs++;
         if (err == FC_OK)
             err = publish(run, hash, fc_buf_span(&stored));
     }
     if (err != FC_E_AGAIN)
-        carrier->waited = 0;
+        carrier->waited_runs = 0;
     fc_buf_finish(&stored);
     fc_buf_finish(&carried);
     return err;
@@ -92,7 +93,7 @@ enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier, struct fc_ser
     /* At the end of a round, reset the state. An `idle_mark` of 0 makes another round follow. */
     if (err == FC_OK && carrier->next >= count)
         *carrier = (struct fc_rules_carrier){
-            .idle_mark = carrier->unsettled ? 0 : carrier->round_mark, .warned = carrier->warned};
+            .idle_mark = carrier->found_work ? 0 : carrier->round_mark, .warned = carrier->warned};
     fc_buf_finish(&hashes);
     return err == FC_E_AGAIN ? FC_OK : err;
 }

@@ -11,13 +11,13 @@
 #include "node/state/config/log.h"
 
 struct fc_rules_carrier {
-    size_t next;         /* place in the list of pieces in force */
-    uint32_t waited;     /* runs in which that piece had no carrier */
-    bool carrying;       /* this node published a piece in this round, and need not wait again */
-    bool unsettled;      /* this round found something to do */
-    uint64_t round_mark; /* `changes` at the start of this round */
-    uint64_t idle_mark;  /* `round_mark` of the last round if it found nothing to do, else 0 */
-    bool warned;         /* a failure to publish has been logged */
+    size_t next;          /* place in the list of pieces in force */
+    uint32_t waited_runs; /* runs in which that piece had no carrier */
+    bool has_published;   /* this node published a piece in this round, and need not wait again */
+    bool found_work;      /* this round found something to do */
+    uint64_t round_mark;  /* `changes` at the start of this round */
+    uint64_t idle_mark;   /* `round_mark` of the last round if it found nothing to do, else 0 */
+    bool warned;          /* a failure to publish has been logged */
 };
 
 /* Call it about once a second, with `may_publish` set once the node has caught up. `changes` is the

@@ -29,7 +29,7 @@ void fc_space_watch_init(struct fc_space_watch *watch, const struct fc_service *
     *watch = (struct fc_space_watch){.service = service, .log = log};
     enum fc_err err = fc_waiting_feeds_read(service->home, &saved);
     for (size_t i = 0; i < saved.count && err == FC_OK; i++)
-        err = fc_space_restore(service->core, &saved.list[i]);
+        err = fc_space_put_waiting(service->core, &saved.list[i]);
     free(saved.list);
     /* If the file is damaged, UINT64_MAX makes the next save replace it. The core rebuilds the list
      * from the peers' heads. */

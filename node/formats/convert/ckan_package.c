@@ -77,11 +77,11 @@ static const char *dkan_date(struct fc_json_map *map, const char *text)
         const int32_t days = fc_date_days((int32_t)year, (int32_t)month, (int32_t)day);
         const bool is_ambiguous = day <= 12 && day != month;
         if (is_ambiguous &&
-            !strcasestr(weekdays[days % 7], fc_json_map_format(map, " %s ", weekday)))
+            !strcasestr(weekdays[days % 7], fc_json_map_sprintf(map, " %s ", weekday)))
             continue;
         if (found != text)
             return text; /* both fit */
-        found = fc_json_map_format(map, "%u-%02u-%02u", year, month, day);
+        found = fc_json_map_sprintf(map, "%u-%02u-%02u", year, month, day);
     }
     return found;
 }
@@ -94,7 +94,7 @@ static void add_time(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     const char *text = fc_json_map_text(map, value, "");
     if (text && fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date) &&
         date.precision == FC_DATE_TIME && !date.zone) {
-        text = fc_json_map_format(map, "%sZ", text);
+        text = fc_json_map_sprintf(map, "%sZ", text);
     }
     fc_json_map_add(map, subject, property, FC_JSON_AS_DATE, text ? dkan_date(map, text) : NULL);
 }
@@ -207,7 +207,8 @@ static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char 
     }
 
     if (id && package->site)
-        page = fc_json_map_format(map, "%s/resource/%s", package->key, fc_json_map_escape(map, id));
+        page =
+            fc_json_map_sprintf(map, "%s/resource/%s", package->key, fc_json_map_escape(map, id));
     fc_rdf_id node = fc_json_map_node(map, page);
     fc_json_map_describe(map, node, &resource_shape, resource);
     if (!fc_json_map_find(map, resource, "access_url|url"))
@@ -301,7 +302,7 @@ static void add_bounding_box(struct fc_json_map *map, fc_rdf_id subject, const c
         const char *side = fc_json_map_text(map, package, names[i]);
         if (!side)
             return;
-        sides = fc_json_map_format(map, "%s %s", sides, side);
+        sides = fc_json_map_sprintf(map, "%s %s", sides, side);
     }
     if (!fc_json_map_find(map, package, "spatial") &&
         !fc_coverage_add_coordinates(map, subject, property, sides)) {
@@ -443,13 +444,13 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
 
     const char *escaped = fc_json_map_escape(map, id), *original = NULL;
     if (site.len > 0) {
-        package.site = fc_json_map_format(map, "%.*s", (int)site.len, (const char *)site.data);
-        package.key = fc_json_map_format(map, "%s/dataset/%s", package.site, escaped);
+        package.site = fc_json_map_sprintf(map, "%.*s", (int)site.len, (const char *)site.data);
+        package.key = fc_json_map_sprintf(map, "%s/dataset/%s", package.site, escaped);
         original =
-            fc_json_map_format(map, "%s/api/3/action/package_show?id=%s", package.site, escaped);
+            fc_json_map_sprintf(map, "%s/api/3/action/package_show?id=%s", package.site, escaped);
     } else {
         bool uuid = strlen(id) == 36 && strspn(id, "0123456789abcdef-") == 36;
-        package.key = fc_json_map_format(map, "urn:%s:%s", uuid ? "uuid" : "ckan", escaped);
+        package.key = fc_json_map_sprintf(map, "urn:%s:%s", uuid ? "uuid" : "ckan", escaped);
     }
     if (map->err != FC_OK || is_added(map, original ? original : package.key))
         return;
@@ -464,7 +465,7 @@ void fc_ckan_package_add(struct fc_json_map *map, struct fc_span site,
         fc_json_map_add(map, node, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI, original);
         fc_json_map_add(
             map, node, FC_DCAT "landingPage", FC_JSON_AS_IRI,
-            fc_json_map_format(map, "%s/dataset/%s", package.site, fc_json_map_escape(map, name)));
+            fc_json_map_sprintf(map, "%s/dataset/%s", package.site, fc_json_map_escape(map, name)));
     }
     fc_inventory_record(inventory, id, package.key);
 

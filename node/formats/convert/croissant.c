@@ -26,7 +26,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     fc_hasher_add(&hasher, fc_json_skim_member(file->bytes, "name"));
     const struct fc_hash hash = fc_hasher_end(&hasher);
     fc_hex(hash.b, HASH_BYTES, hex);
-    fc_rdf_format(base, sizeof base, "urn:fedcat:croissant:%s/", hex);
+    fc_rdf_snprintf(base, sizeof base, "urn:fedcat:croissant:%s/", hex);
     return fc_catalogue_add(catalogue, file->name, FC_RDF_JSON_LD, file->bytes, base, error);
 }
 

@@ -155,9 +155,9 @@ static const char *key_of(struct conversion *conv, const char *id)
         return id;
     }
     if (fc_ascii_is_uuid(id))
-        return fc_json_map_format(&conv->map, "urn:uuid:%s", id);
-    return fc_json_map_format(&conv->map, "urn:fedcat:data-json:%.*s:%s", (int)conv->host.len,
-                              (const char *)conv->host.data, fc_json_map_escape(&conv->map, id));
+        return fc_json_map_sprintf(&conv->map, "urn:uuid:%s", id);
+    return fc_json_map_sprintf(&conv->map, "urn:fedcat:data-json:%.*s:%s", (int)conv->host.len,
+                               (const char *)conv->host.data, fc_json_map_escape(&conv->map, id));
 }
 
 /* Marks a key as used. Returns false if an earlier record has it. */
@@ -184,7 +184,7 @@ static const char *id_of(struct conversion *conv, const struct fc_json_view *rec
         fc_json_map_text(map, record, "identifier.@id|identifier.notation|identifier|@id|");
     const char *name = fc_json_map_text(map, record, "endpointURL|title");
     if (!id && name && list)
-        return fc_json_map_format(map, "%s/%s", list->type, name);
+        return fc_json_map_sprintf(map, "%s/%s", list->type, name);
     return id;
 }
 
@@ -200,7 +200,8 @@ static fc_rdf_id node_of(struct conversion *conv, const struct fc_json_view *rec
     struct fc_json_map *map = &conv->map;
     if (list == &lists[DATASETS] &&
         fc_json_view_is_object(fc_json_map_find(map, record, "identifier"))) {
-        const struct fc_rdf_term blank = fc_rdf_blank(fc_json_map_format(map, "data-json/%u", key));
+        const struct fc_rdf_term blank =
+            fc_rdf_blank(fc_json_map_sprintf(map, "data-json/%u", key));
         if (map->err == FC_OK)
             map->err = fc_rdf_intern(map->catalogue->rdf, &blank, &key);
     }
@@ -269,7 +270,7 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
 {
     struct fc_json_map *map = &conv->map;
     char place[32];
-    fc_rdf_format(place, sizeof place, "record %zu", ++conv->records);
+    fc_rdf_snprintf(place, sizeof place, "record %zu", ++conv->records);
     const struct fc_json_view *record = fc_json_map_load(map, text, place);
     if (!record) {
         keep_invalid_listed(conv, text);
@@ -302,7 +303,7 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
     fc_json_map_link(map, conv->catalogue, list->property, node);
     fc_data_json_describe(
         map, node,
-        &(struct fc_data_json_record){record, fc_json_map_format(map, FC_DCAT "%s", list->type),
+        &(struct fc_data_json_record){record, fc_json_map_sprintf(map, FC_DCAT "%s", list->type),
                                       link_record, conv});
     fc_json_map_add(map, node, FC_DCT "isPartOf", FC_JSON_AS_IRI,
                     parent ? key_of(conv, parent) : NULL);
@@ -457,7 +458,7 @@ static void set_url(struct conversion *conv, const struct fc_catalogue_file *fil
     const char *scheme_end = strstr(conv->url, "://");
     const bool is_dkan_default = scheme_end && strncmp(scheme_end, "://dkan/", 8) == 0;
     if (!scheme_end || is_dkan_default)
-        fc_rdf_format(conv->url, sizeof conv->url, "%s", file->base ? file->base : "");
+        fc_rdf_snprintf(conv->url, sizeof conv->url, "%s", file->base ? file->base : "");
 
     const char *host = strstr(conv->url, "://");
     host = host ? host + 3 : "";
@@ -470,8 +471,8 @@ static void set_url(struct conversion *conv, const struct fc_catalogue_file *fil
     /* For a DKAN portal with the default "@id", tell the caller which prefix its keys have. If its
      * real host is unknown too, the keys use "dkan" (FC_DKAN_DEFAULT_PREFIX). */
     if (is_dkan_default && conv->host.len > 0) {
-        fc_rdf_format(catalogue->dkan_prefix, sizeof catalogue->dkan_prefix,
-                      "urn:fedcat:data-json:%.*s:", (int)conv->host.len, host);
+        fc_rdf_snprintf(catalogue->dkan_prefix, sizeof catalogue->dkan_prefix,
+                        "urn:fedcat:data-json:%.*s:", (int)conv->host.len, host);
     } else if (is_dkan_default) {
         conv->host = fc_span_str("dkan");
         fc_catalogue_report_omission(

@@ -56,8 +56,8 @@ static const char *text_of(struct fc_json_map *map, const struct fc_json_view *v
     const char *text = fc_json_map_text(map, value, "");
     if (!text) {
         fc_json_map_report(
-            map, fc_json_map_format(map, "\"%.*s\" is not text: skipped", (int)value->name.len,
-                                    value->name.len ? (const char *)value->name.data : ""));
+            map, fc_json_map_sprintf(map, "\"%.*s\" is not text: skipped", (int)value->name.len,
+                                     value->name.len ? (const char *)value->name.data : ""));
     }
     return text ? text : "";
 }
@@ -182,7 +182,7 @@ static const char *spatial_text(struct fc_json_map *map, const struct fc_json_vi
         corners = corners->next;
     fc_json_view_write(corners ? corners : value, &json);
     const char *text =
-        json.failed ? "" : fc_json_map_format(map, "%.*s", (int)json.len, (const char *)json.data);
+        json.failed ? "" : fc_json_map_sprintf(map, "%.*s", (int)json.len, (const char *)json.data);
     if (json.failed)
         map->err = FC_E_NOMEM;
     fc_buf_finish(&json);

@@ -42,7 +42,7 @@ static const char *identifier_url(struct fc_xml_map *map, const struct fc_xml_no
         if (strcasecmp(type, resolvers[i].type) == 0) {
             if (fc_ascii_begins(fc_span_str(text), resolvers[i].prefix))
                 text += strlen(resolvers[i].prefix);
-            return fc_xml_format(map, "%s%s", resolvers[i].url, fc_xml_escape(map, text, false));
+            return fc_xml_sprintf(map, "%s%s", resolvers[i].url, fc_xml_escape(map, text, false));
         }
     }
     return NULL;
@@ -102,7 +102,7 @@ static void add_period(struct fc_xml_map *map, struct fc_xml_subject *subject,
     struct fc_xml_subject period = fc_xml_child(subject, rule->property, FC_DCT "PeriodOfTime");
     const char *text = node->text;
     size_t len = strcspn(text, "/");
-    fc_xml_add_date(map, &period, FC_DCAT "startDate", fc_xml_format(map, "%.*s", (int)len, text));
+    fc_xml_add_date(map, &period, FC_DCAT "startDate", fc_xml_sprintf(map, "%.*s", (int)len, text));
     fc_xml_add_date(map, &period, FC_DCAT "endDate", text[len] ? text + len + 1 : text);
 }
 
@@ -150,15 +150,15 @@ static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *first = NULL, *last = NULL;
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "polygonPoint"); *at;
          at++) {
-        last = fc_xml_format(map, "%s %s", fc_xml_text(*at, "pointLongitude"),
-                             fc_xml_text(*at, "pointLatitude"));
+        last = fc_xml_sprintf(map, "%s %s", fc_xml_text(*at, "pointLongitude"),
+                              fc_xml_text(*at, "pointLatitude"));
         fc_buf_text(&ring, first ? "," : "POLYGON((");
         fc_buf_text(&ring, last);
         if (!first)
             first = last;
     }
     if (first)
-        fc_buf_text(&ring, strcmp(first, last) == 0 ? "))" : fc_xml_format(map, ",%s))", first));
+        fc_buf_text(&ring, strcmp(first, last) == 0 ? "))" : fc_xml_sprintf(map, ",%s))", first));
     fc_buf_append(&ring, "", 1);
     if (ring.failed)
         map->err = FC_E_NOMEM;

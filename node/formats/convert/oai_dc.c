@@ -137,7 +137,7 @@ static const char *url_of(struct fc_xml_map *map, const char *text)
     if (fc_ascii_begins(fc_span_str(text), "doi:"))
         doi += strlen("doi:");
     if (strncmp(doi, "10.", 3) == 0 && strchr(doi, '/'))
-        text = fc_xml_format(map, "https://doi.org/%s", doi);
+        text = fc_xml_sprintf(map, "https://doi.org/%s", doi);
     return fc_xml_is_url(text) && fc_iri_ok(text) ? text : NULL;
 }
 
@@ -183,7 +183,7 @@ static const char *number_after(struct fc_xml_map *map, const char *text, const 
     if (fc_ascii_begins(fc_span_str(at), "limit"))
         at += strlen("limit");
     at += strspn(at, " =:");
-    return fc_xml_format(map, "%.*s", (int)strspn(at, "+-.0123456789"), at);
+    return fc_xml_sprintf(map, "%.*s", (int)strspn(at, "+-.0123456789"), at);
 }
 
 /* Whether this is a <spatial> element with only numbers, which do not show which is the
@@ -320,7 +320,7 @@ static void add_saved_record(struct fc_xml_map *map, struct reader *reader,
     iri = fc_iri_ok(iri) ? iri : landing_page_of(map, content);
     if (key.failed)
         map->err = FC_E_NOMEM;
-    else if (iri && fc_xml_is_repeated(map, iri))
+    else if (iri && fc_xml_test_and_mark_key(map, iri))
         fc_catalogue_report_omission(reader->catalogue,
                                      "a record with the identifier of an earlier one");
     else
@@ -340,7 +340,7 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
         describe_record(&map, reader->key, record);
     } else if (strcmp(record->name, "request") == 0) {
         if (!reader->repository[0] && fc_xml_is_url(record->text))
-            fc_rdf_format(reader->repository, sizeof reader->repository, "%s", record->text);
+            fc_rdf_snprintf(reader->repository, sizeof reader->repository, "%s", record->text);
     } else if (strcmp(record->name, "resumptionToken") != 0) {
         add_saved_record(&map, reader, record);
     } else if (record->text[0]) {
@@ -384,7 +384,8 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
 {
     struct reader reader = {.catalogue = catalogue};
     struct fc_xml_records records = {.ctx = &reader, .is_record = is_record, .each = add_record};
-    fc_rdf_format(reader.repository, sizeof reader.repository, "%s", file->base ? file->base : "");
+    fc_rdf_snprintf(reader.repository, sizeof reader.repository, "%s",
+                    file->base ? file->base : "");
     enum fc_err err = fc_xml_records_read(file->bytes, &records, &catalogue->odds, error);
     catalogue->inventory.unidentified += records.skipped;
     return err;

@@ -230,14 +230,14 @@ static const char *key_of(struct fc_json_map *map, struct fc_span items, const c
     if (items.len == 0 && items_path)
         items = fc_span(self, (size_t)(items_path - self) + strlen("/items"));
     if (fc_iri_is_absolute(items) && fc_rdf_iri_ok(items)) {
-        return fc_json_map_format(map, "%.*s/%s", (int)items.len, (const char *)items.data,
-                                  fc_json_map_escape(map, id));
+        return fc_json_map_sprintf(map, "%.*s/%s", (int)items.len, (const char *)items.data,
+                                   fc_json_map_escape(map, id));
     }
     if (fc_iri_is_absolute(fc_span_str(id)) && fc_rdf_iri_ok(fc_span_str(id)))
         return id;
     bool uuid = strlen(id) == 36 && strspn(id, "0123456789abcdefABCDEF-") == 36;
-    return fc_json_map_format(map, "urn:%s:%s", uuid ? "uuid" : "ogc-record",
-                              fc_json_map_escape(map, id));
+    return fc_json_map_sprintf(map, "urn:%s:%s", uuid ? "uuid" : "ogc-record",
+                               fc_json_map_escape(map, id));
 }
 
 void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
@@ -255,7 +255,7 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
     const char *key = key_of(map, items, id, self);
     /* `original` is the URL of the record's JSON. Only adding this record puts that IRI into the
      * graph, whereas other records may link to `key`. So finding it there shows a repetition. */
-    const char *original = items.len > 0 ? fc_json_map_format(map, "%s?f=json", key) : self;
+    const char *original = items.len > 0 ? fc_json_map_sprintf(map, "%s?f=json", key) : self;
     if (map->err != FC_OK ||
         (items.len > 0 && fc_rdf_find_iri(map->catalogue->rdf, original) != FC_RDF_NONE)) {
         return;

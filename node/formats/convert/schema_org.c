@@ -245,7 +245,7 @@ static bool add_geometry(struct conversion *conv, fc_rdf_id location, fc_rdf_id 
     const char *text = statements.at < statements.end ? value_of(conv, statements, FC_PROP_GEOMETRY)
                                                       : text_of(conv->rdf, value);
     if (latitude && longitude)
-        text = fc_json_map_format(&conv->map, "POINT(%s %s)", longitude, latitude);
+        text = fc_json_map_sprintf(&conv->map, "POINT(%s %s)", longitude, latitude);
     if (!text || !fc_bbox_parse(fc_span_str(text), &box))
         return false;
     fc_coverage_add_box(&conv->map, location, &box);
@@ -258,7 +258,7 @@ static void add_keywords(struct fc_json_map *map, fc_rdf_id subject, const char 
     while (*list) {
         size_t len = strcspn(list, ",");
         fc_json_map_add(map, subject, property, FC_JSON_AS_TEXT,
-                        fc_json_map_format(map, "%.*s", (int)len, list));
+                        fc_json_map_sprintf(map, "%.*s", (int)len, list));
         list += len;
         if (*list == ',')
             list++;
@@ -279,7 +279,7 @@ static bool add_text(struct conversion *conv, fc_rdf_id subject, const struct ro
         if (digits == 0 || (text[digits] && strcmp(text + digits, " B") != 0))
             return false; /* "1.5 MB" is not exact */
         fc_json_map_add(map, subject, row->property, FC_JSON_AS_COUNT,
-                        fc_json_map_format(map, "%.*s", (int)digits, text));
+                        fc_json_map_sprintf(map, "%.*s", (int)digits, text));
     } else if (row->form == FC_JSON_AS_IRI && !fc_iri_is_absolute(fc_span_str(text))) {
         return false; /* Croissant has paths within an archive here */
     } else {
@@ -383,7 +383,7 @@ static void add_credit(struct conversion *conv, fc_rdf_id node, struct statement
         const char *name = simple_text(conv, author, FC_JSON_AS_TEXT);
         if (!name || !name[0] || author < node || conv->map.err != FC_OK)
             return;
-        text = fc_json_map_format(&conv->map, "%s%s%s", text, text[0] ? "; " : "", name);
+        text = fc_json_map_sprintf(&conv->map, "%s%s%s", text, text[0] ? "; " : "", name);
     }
     if (strchr(text, ';'))
         fc_json_map_add(&conv->map, node, "http://schema.org/creditText", FC_JSON_AS_PLAIN, text);
@@ -546,7 +546,7 @@ static bool has_schema_datasets(const struct fc_rdf *rdf)
     char iri[FC_RDF_NAME_BYTES];
     for (size_t i = 0; i < sizeof namespaces / sizeof namespaces[0]; i++) {
         for (size_t k = 0; k < sizeof names / sizeof names[0]; k++) {
-            fc_rdf_format(iri, sizeof iri, "%s%s", namespaces[i], names[k]);
+            fc_rdf_snprintf(iri, sizeof iri, "%s%s", namespaces[i], names[k]);
             if (fc_rdf_find_iri(rdf, iri) != FC_RDF_NONE)
                 return true;
         }

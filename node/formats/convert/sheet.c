@@ -34,7 +34,7 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
     char place[FC_SHEET_PLACE_BYTES];
     fc_error_clear(&conversion->last_error);
     fc_rdf_say(&conversion->last_error, problem->row, 0, "%s", problem->message);
-    if (fc_sheet_place(problem, place)[0] && !problem->note)
+    if (fc_sheet_format_location(problem, place)[0] && !problem->note)
         (void)fc_rdf_diagnostics_add(&conversion->catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str(place), fc_span_str(problem->message));
 }
@@ -50,7 +50,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     const char *url = file->base ? file->base : "";
     const struct fc_hash origin = fc_hash("fedcat.sheet", fc_span(url, strcspn(url, "?#")));
     char base[FC_SHEET_BASE_BYTES];
-    const struct fc_sheet_options options = {.base = fc_sheet_base(&origin, base),
+    const struct fc_sheet_options options = {.base = fc_sheet_key_base(&origin, base),
                                              .audience_stated = catalogue->audience_stated};
 
     enum fc_err err = fc_sheet_read(file->bytes, &options, &sink);

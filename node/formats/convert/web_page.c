@@ -136,7 +136,7 @@ static enum fc_err link_to_page(struct fc_catalogue *catalogue, size_t first, co
         const struct fc_rdf_triple triple = fc_rdf_all(catalogue->rdf, &current_count)[i];
         if (fc_schema_org_is_dataset(catalogue->rdf, &triple)) {
             fc_json_map_add(&map, triple.s, FC_FOAF "isPrimaryTopicOf", FC_JSON_AS_IRI,
-                            fc_json_map_format(&map, "%.*s", (int)strcspn(url, "#"), url));
+                            fc_json_map_sprintf(&map, "%.*s", (int)strcspn(url, "#"), url));
         }
     }
     return fc_json_map_finish(&map);
@@ -162,7 +162,7 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
         if (is_dataset_script && err == FC_OK)
             valid_scripts++;
         if (is_dataset_script && err != FC_OK) {
-            fc_rdf_format(place, sizeof place, "JSON-LD script %u is skipped", number);
+            fc_rdf_snprintf(place, sizeof place, "JSON-LD script %u is skipped", number);
             fc_rdf_say(error, 0, 0, "JSON-LD script %u is invalid: %s", number, script_error.text);
             (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                          fc_span_str(place), fc_span_str(script_error.text));

@@ -30,17 +30,17 @@ static const char *normalise_date(const char *text, char buffer[FC_DCAT_ROOM_BYT
     /* Fractional seconds are kept, but cut to 15 characters. A year or a month is copied
      * unchanged. */
     if (date.precision == FC_DATE_TIME)
-        fc_rdf_format(time, sizeof time, "T%02u:%02u:%02u%.*s", date.hour, date.minute, date.second,
-                      date.fraction.len < 15 ? (int)date.fraction.len : 15,
-                      date.fraction.len ? (const char *)date.fraction.data : "");
+        fc_rdf_snprintf(time, sizeof time, "T%02u:%02u:%02u%.*s", date.hour, date.minute,
+                        date.second, date.fraction.len < 15 ? (int)date.fraction.len : 15,
+                        date.fraction.len ? (const char *)date.fraction.data : "");
     if (date.zone)
-        fc_rdf_format(zone, sizeof zone, date.zone == 'Z' ? "%c" : "%c%02u:%02u", date.zone,
-                      date.zone_hours, date.zone_minutes);
+        fc_rdf_snprintf(zone, sizeof zone, date.zone == 'Z' ? "%c" : "%c%02u:%02u", date.zone,
+                        date.zone_hours, date.zone_minutes);
     if (date.precision < FC_DATE_DAY)
-        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s", text);
+        fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s", text);
     else
-        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02u%s%s", date.year, date.month,
-                      date.day, time, zone);
+        fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02u%s%s", date.year, date.month,
+                        date.day, time, zone);
     return types[date.precision];
 }
 
@@ -95,13 +95,13 @@ static bool normalise_count(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES]
     const char *start = (const char *)text.data;
     char *end = NULL;
     if (consists_of(text, digits) && text.len < FC_DCAT_ROOM_BYTES) {
-        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
+        fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
         return true;
     }
     /* Accept "1500.0" or "1.5E3" if it is a whole number, that is, if rounding does not change
      * it. */
     double number = consists_of(text, "0123456789.+Ee") ? strtod(start, &end) : -1;
-    fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%.0f", number);
+    fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%.0f", number);
     return end && !*end && number >= 0 && number < 1e15 && number == strtod(buffer, NULL);
 }
 
@@ -208,11 +208,11 @@ static bool find_type(struct fc_span text, bool wants_media_type, char buffer[FC
         name++;
     const size_t i = is_media ? index_of_media_type(name, len) : index_of_name(name);
     if (!wants_media_type && i < TYPES)
-        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%s", europe, types[i].file_type);
+        fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s%s", europe, types[i].file_type);
     else if (is_media)
-        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%.*s", iana, (int)len, name);
+        fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s%.*s", iana, (int)len, name);
     else if (i < TYPES && types[i].media_type)
-        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%s", iana, types[i].media_type);
+        fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s%s", iana, types[i].media_type);
     else
         return false;
     return true;
@@ -234,7 +234,7 @@ static bool find_language(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES])
     const char *name = (const char *)text.data;
     for (size_t i = 0; i < sizeof languages / sizeof languages[0]; i++)
         if (strcasecmp(languages[i][0], name) == 0 || strcasecmp(languages[i][1], name) == 0) {
-            fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s%s", europe, languages[i][1]);
+            fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s%s", europe, languages[i][1]);
             return true;
         }
     return false;
@@ -252,7 +252,7 @@ static const char *normalise_literal(enum fc_dcat_value kind, struct fc_span tex
         return normalise_date(start, buffer);
     if (kind == FC_DCAT_COUNT)
         return normalise_count(text, buffer) ? FC_XSD "nonNegativeInteger" : NULL;
-    fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
+    fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%s", start);
     if (kind == FC_DCAT_DECIMAL)
         return is_decimal(text) ? FC_XSD "decimal" : NULL;
     if (kind == FC_DCAT_DURATION)
@@ -270,7 +270,7 @@ static bool repair_iri(struct fc_span text, char buffer[FC_DCAT_ROOM_BYTES])
     fc_iri_repair(text, &iri);
     bool fits = !iri.failed && iri.len > 0 && iri.len < FC_DCAT_ROOM_BYTES;
     if (fits)
-        fc_rdf_format(buffer, FC_DCAT_ROOM_BYTES, "%.*s", (int)iri.len, (const char *)iri.data);
+        fc_rdf_snprintf(buffer, FC_DCAT_ROOM_BYTES, "%.*s", (int)iri.len, (const char *)iri.data);
     fc_buf_finish(&iri);
     return fits && fc_iri_ok(buffer);
 }

@@ -44,7 +44,7 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
     /* Give listed resources the classes and IRIs that they lack. */
     err = fc_dcat_listed_classes(catalogue->rdf);
     if (err == FC_OK)
-        err = fc_dcat_listed_names(catalogue->rdf);
+        err = fc_dcat_listed_assign_iris(catalogue->rdf);
     if (err == FC_OK)
         err = fc_dcat_generate_iris(catalogue->rdf, &catalogue->generated);
     fc_dcat_pages_read(catalogue->rdf, &catalogue->pages);

@@ -19,8 +19,8 @@ struct fc_dcat_generated {
  * The IRI is a hash of the node's dct:identifier, else of its landing page, else of all its
  * statements. An identifier or landing page that several nodes share is not used.
  *
- * The graph is sorted before and after. Call fc_dcat_listed_names (listed.h) first. May return
- * FC_E_NOMEM or FC_E_BOUND. */
+ * The graph is sorted before and after. Call fc_dcat_listed_assign_iris (listed.h) first. May
+ * return FC_E_NOMEM or FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf,
                                               struct fc_dcat_generated *generated);
 

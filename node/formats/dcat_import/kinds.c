@@ -62,7 +62,7 @@ uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *na
         if (in_catalogue) /* a sub-catalogue (subcatalogues.h) */
             kind |= FC_DCAT_IS_ENTRY;
         if (lists)
-            kind |= FC_DCAT_IS_FRAME;
+            kind |= FC_DCAT_IS_LISTING_CATALOGUE;
         return kind | FC_DCAT_IS_CATALOGUE;
     }
     /* A very large dataset is stored in several parts, which have its class but are not entries

@@ -10,9 +10,9 @@ enum fc_dcat_kind_flags {
     FC_DCAT_IS_DESCRIBED = 1, /* it is the subject of a statement */
     FC_DCAT_IS_ENTRY = 2,     /* a dataset, service or the like that becomes an entry */
     FC_DCAT_IS_CATALOGUE = 4,
-    FC_DCAT_IS_FRAME = 8,    /* a catalogue that lists resources or records */
-    FC_DCAT_IS_RECORD = 16,  /* a catalogue record */
-    FC_DCAT_IS_CONCEPT = 32, /* a SKOS concept or concept scheme */
+    FC_DCAT_IS_LISTING_CATALOGUE = 8, /* a catalogue that lists resources or records */
+    FC_DCAT_IS_RECORD = 16,           /* a catalogue record */
+    FC_DCAT_IS_CONCEPT = 32,          /* a SKOS concept or concept scheme */
 };
 
 /* The term ids of the classes and properties that decide a node's kind. An id is FC_RDF_NONE if the

@@ -27,7 +27,8 @@ struct fc_dcat_lists fc_dcat_lists_in(const struct fc_rdf *rdf)
                                   fc_rdf_find_iri(rdf, FC_DCAT "resource")};
 }
 
-const char *fc_dcat_listed_as(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
+const char *fc_dcat_listed_implied_class(const struct fc_rdf *rdf,
+                                         const struct fc_rdf_triple *triple)
 {
     if (fc_rdf_is(rdf, triple->p, FC_DCAT "dataset"))
         return FC_DCAT "Dataset";
@@ -82,7 +83,7 @@ enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf)
         /* The resource is the subject of dcat:inCatalog, but the object of a listing statement. Its
          * rdf:type is added after the loop, because the lookups need a sorted graph. */
         const char *class_iri =
-            is_in_catalog ? FC_DCAT "Resource" : fc_dcat_listed_as(rdf, &triples[i]);
+            is_in_catalog ? FC_DCAT "Resource" : fc_dcat_listed_implied_class(rdf, &triples[i]);
         struct fc_rdf_triple triple = {.s = is_in_catalog ? triples[i].s : triples[i].o};
         if (!is_described(rdf, triple.s) || has_class(rdf, triple.s))
             continue;
@@ -101,7 +102,7 @@ enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf)
     return err;
 }
 
-enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
+enum fc_err fc_dcat_listed_assign_iris(struct fc_rdf *rdf)
 {
     size_t count, named = 0;
     const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);

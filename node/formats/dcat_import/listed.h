@@ -26,7 +26,8 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id);
 
 /* The class IRI that this statement implies for its object; NULL if it is not a listing statement.
  */
-const char *fc_dcat_listed_as(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple);
+const char *fc_dcat_listed_implied_class(const struct fc_rdf *rdf,
+                                         const struct fc_rdf_triple *triple);
 
 /* Adds the classes that listing implies. A node listed as a dataset or service is one, even if its
  * description omits the class. A node that is listed otherwise, or has dcat:inCatalog, is a
@@ -36,7 +37,7 @@ FC_MUST_USE enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf);
 
 /* Names each listed blank node after its dct:identifier, if that is an IRI that no other node has.
  * The graph is sorted before and after. May return FC_E_NOMEM or FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf);
+FC_MUST_USE enum fc_err fc_dcat_listed_assign_iris(struct fc_rdf *rdf);
 
 /* Calls back once, in order, for each IRI that is listed but not described. May return
  * FC_E_NOMEM. */

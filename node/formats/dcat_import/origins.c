@@ -82,7 +82,7 @@ static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct loop_filter *filter = ctx;
     return !is_looped(filter, triple->s) &&
-           !(is_looped(filter, triple->o) && fc_dcat_listed_as(filter->rdf, triple));
+           !(is_looped(filter, triple->o) && fc_dcat_listed_implied_class(filter->rdf, triple));
 }
 
 enum fc_err fc_dcat_origins_apply(struct fc_rdf *rdf, const struct fc_hash *federation, size_t *own)

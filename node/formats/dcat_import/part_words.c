@@ -88,11 +88,11 @@ enum fc_err fc_part_words_collect(struct fc_part_words *words, const struct fc_r
             i + 1 == words->count || !fc_span_eq(word->language, word[1].language);
         bool is_new;
         err = remember_word(words, word, &is_new);
-        if (err == FC_OK && is_new && to && word->text.len < words->left) {
+        if (err == FC_OK && is_new && to && word->text.len < words->bytes_left) {
             if (text.len > 0)
                 fc_buf_append(&text, " ", 1);
             fc_buf_append(&text, word->text.data, word->text.len);
-            words->left -= word->text.len + 1;
+            words->bytes_left -= word->text.len + 1;
         }
         if (err == FC_OK && ends_language && to) {
             err = add_description(to, node, word->language, &text);

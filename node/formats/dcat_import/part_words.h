@@ -10,12 +10,12 @@ struct fc_part_word {
     struct fc_span language, text; /* original spelling */
 };
 
-/* The words collected for one dataset. Set `left`; the rest starts as zero. */
+/* The words collected for one dataset. Set `bytes_left`; the rest starts as zero. */
 struct fc_part_words {
     struct fc_part_word *list; /* working space: the words of the graph being read */
     size_t count, cap;
     struct fc_hash_map known; /* set of 8-byte digests of words */
-    size_t left;              /* bytes of words that may still be collected */
+    size_t bytes_left;        /* bytes of words that may still be collected */
 };
 
 /* Collects the words of the titles, descriptions and keywords in `rdf`, and marks them as known.

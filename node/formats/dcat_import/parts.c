@@ -68,8 +68,8 @@ static void report_too_large(const struct partitioner *state, const char *what, 
     const size_t kib = fc_dcat_split_bytes(state->split) / 1024;
     const bool whole_mib = kib % 1024 == 0;
     char text[128];
-    fc_rdf_format(text, sizeof text, "%s is larger than %zu %s%s", what,
-                  whole_mib ? kib / 1024 : kib, whole_mib ? "MiB" : "KiB", result);
+    fc_rdf_snprintf(text, sizeof text, "%s is larger than %zu %s%s", what,
+                    whole_mib ? kib / 1024 : kib, whole_mib ? "MiB" : "KiB", result);
     state->split->fault(state->split->ctx, entry_iri(state), text);
 }
 
@@ -275,7 +275,7 @@ static enum fc_err describe_part(struct partitioner *state, struct fc_rdf *part,
 {
     char title[256];
     /* A part's key ends with "-" and its binary digits. */
-    fc_rdf_format(title, sizeof title, "Part %s of %s", strrchr(key, '-') + 1, entry_iri(state));
+    fc_rdf_snprintf(title, sizeof title, "Part %s of %s", strrchr(key, '-') + 1, entry_iri(state));
     enum fc_err err = fc_dcat_say_iri(part, key, FC_RDF_TYPE, FC_DCAT "Dataset");
     if (err == FC_OK)
         err = fc_dcat_say_iri(part, key, FC_DCT "isPartOf", entry_iri(state));
@@ -486,7 +486,7 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
                                 .split = split,
                                 .entry = entry,
                                 .iri = fc_rdf_term(cut->from, entry).text,
-                                .words.left = scaled(split, WORDS_BYTES_MAX)};
+                                .words.bytes_left = scaled(split, WORDS_BYTES_MAX)};
     enum fc_err err = emit_all(&state);
     if (err == FC_E_BOUND) {
         if (state.count > 0)

@@ -64,7 +64,7 @@ static bool lists_subcatalogue(const struct subcatalogue_search *search,
 static bool is_moved(const struct subcatalogue_search *search, const struct fc_rdf_triple *triple)
 {
     return has_bit(search->subcatalogues, triple->s) && has_bit(search->described, triple->o) &&
-           fc_dcat_listed_as(search->rdf, triple);
+           fc_dcat_listed_implied_class(search->rdf, triple);
 }
 
 /* Drops the statements with which a sub-catalogue lists its records and its moved resources. */

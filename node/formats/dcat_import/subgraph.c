@@ -49,7 +49,7 @@ static bool is_border(const struct fc_dcat_cut *cut, fc_rdf_id id)
 {
     enum { BORDER_KINDS = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
     bool blank = fc_rdf_kind(cut->from, id) == FC_RDF_BLANK;
-    return cut->kinds[id] & (blank ? FC_DCAT_IS_FRAME : BORDER_KINDS);
+    return cut->kinds[id] & (blank ? FC_DCAT_IS_LISTING_CATALOGUE : BORDER_KINDS);
 }
 
 static bool is_seen(const struct fc_dcat_cut *cut, fc_rdf_id node)
@@ -101,7 +101,7 @@ static enum fc_err copy_statement(struct fc_dcat_cut *cut, const struct fc_rdf_t
     struct fc_rdf_term o = fc_rdf_term(cut->from, triple->o);
     cut->work++;
     if (is_record_link(cut, triple) ||
-        (o.kind == FC_RDF_BLANK && (cut->kinds[triple->o] & FC_DCAT_IS_FRAME)) ||
+        (o.kind == FC_RDF_BLANK && (cut->kinds[triple->o] & FC_DCAT_IS_LISTING_CATALOGUE)) ||
         (o.kind == FC_RDF_IRI && fc_part_is(o.text))) /* parts are regenerated */
         return FC_OK;
     cut->bytes += o.text.len + STATEMENT_BYTES;

@@ -129,7 +129,7 @@ static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
     enum { LEVELS_MAX = 16 }; /* the limit of store/util/json/json.h */
-    if (!value->unknown && fc_dsp_levels(value) > LEVELS_MAX)
+    if (!value->unknown && fc_dsp_nesting_depth(value) > LEVELS_MAX)
         return "it is nested too deeply to be written (the limit is 16 levels)";
     return find_problem(scratch, value);
 }

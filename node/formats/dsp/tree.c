@@ -73,18 +73,18 @@ size_t fc_dsp_weight(const struct fc_dsp_value *values)
     return weight;
 }
 
-unsigned fc_dsp_levels(const struct fc_dsp_value *value)
+unsigned fc_dsp_nesting_depth(const struct fc_dsp_value *value)
 {
     unsigned deepest = 0;
     for (const struct fc_dsp_value *item = value->items; item; item = item->next) {
-        unsigned levels = fc_dsp_levels(item);
+        unsigned levels = fc_dsp_nesting_depth(item);
         if (levels > deepest)
             deepest = levels;
     }
     for (const struct fc_dsp_property *property = value->properties; property;
          property = property->next) {
         for (const struct fc_dsp_value *each = property->values; each; each = each->next) {
-            unsigned levels = fc_dsp_levels(each);
+            unsigned levels = fc_dsp_nesting_depth(each);
             if (levels > deepest)
                 deepest = levels;
         }

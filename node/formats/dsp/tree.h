@@ -61,7 +61,7 @@ bool fc_dsp_is_reference(const struct fc_dsp_value *value);
 size_t fc_dsp_weight(const struct fc_dsp_value *values);
 
 /* Upper limit on the JSON nesting depth of a value. */
-unsigned fc_dsp_levels(const struct fc_dsp_value *value);
+unsigned fc_dsp_nesting_depth(const struct fc_dsp_value *value);
 
 /* A hash of what a value states. Order counts only inside lists. */
 struct fc_hash fc_dsp_digest(const struct fc_dsp_value *value);

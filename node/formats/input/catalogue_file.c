@@ -22,11 +22,11 @@ bool fc_file_format_named(const char *name, struct fc_file_format *format)
 
 char *fc_file_format_names(char *out, size_t size)
 {
-    fc_rdf_format(out, size, "turtle, ntriples, rdfxml, jsonld, nquads%s trig",
-                  fc_converters[0] ? "," : " or");
+    fc_rdf_snprintf(out, size, "turtle, ntriples, rdfxml, jsonld, nquads%s trig",
+                    fc_converters[0] ? "," : " or");
     for (const struct fc_converter *const *each = fc_converters; *each; each++) {
         size_t len = strlen(out);
-        fc_rdf_format(out + len, size - len, "%s %s", each[1] ? "," : " or", (*each)->name);
+        fc_rdf_snprintf(out + len, size - len, "%s %s", each[1] ? "," : " or", (*each)->name);
     }
     return out;
 }
@@ -136,9 +136,9 @@ static void report_unread(struct archive_import *import, const char *name,
 
     char reason[sizeof error->text + 32], line[24] = "";
     if (error->line)
-        fc_rdf_format(line, sizeof line, "line %u: ", error->line);
-    fc_rdf_format(reason, sizeof reason, "%s%s", line,
-                  error->text[0] ? error->text : "unknown format");
+        fc_rdf_snprintf(line, sizeof line, "line %u: ", error->line);
+    fc_rdf_snprintf(reason, sizeof reason, "%s%s", line,
+                    error->text[0] ? error->text : "unknown format");
     /* Remember one problem in case no member is readable: the first error, else the first skip. */
     if (!import->first_problem.text[0] || (is_error && !import->first_is_error)) {
         fc_error_set(&import->first_problem, FC_E_FORMAT,

@@ -326,29 +326,30 @@ char *fc_cause_no_entries(const struct fc_catalogue *catalogue, char *out, size_
     /* `catalogue->odds` holds the parser's diagnostics, and its member `kept` has examples of each
      * kind. */
     if (fc_catalogue_lacks_context(catalogue))
-        fc_rdf_format(out, size,
-                      "%s that could be read: the JSON-LD context %.120s is unavailable; save it "
-                      "in the contexts folder",
-                      none, catalogue->odds.kept[FC_RDF_DIAGNOSTIC_CONTEXT][0].text);
+        fc_rdf_snprintf(out, size,
+                        "%s that could be read: the JSON-LD context %.120s is unavailable; save it "
+                        "in the contexts folder",
+                        none, catalogue->odds.kept[FC_RDF_DIAGNOSTIC_CONTEXT][0].text);
     else if (misspelt)
-        fc_rdf_format(out, size, "%s: change the class <%.80s> to <" FC_DCAT "Dataset>", none,
-                      misspelt);
+        fc_rdf_snprintf(out, size, "%s: change the class <%.80s> to <" FC_DCAT "Dataset>", none,
+                        misspelt);
     else if (listed > 0)
-        fc_rdf_format(out, size,
-                      "%s: it only lists the addresses of %zu, which fedcat source add fetches",
-                      none, listed);
+        fc_rdf_snprintf(out, size,
+                        "%s: it only lists the addresses of %zu, which fedcat source add fetches",
+                        none, listed);
     else if (fc_rdf_diagnostics_count_lossy(&catalogue->odds) > 0 && class == FC_RDF_NONE)
-        fc_rdf_format(out, size, "%s that could be read: it has invalid values or records", none);
+        fc_rdf_snprintf(out, size, "%s that could be read: it has invalid values or records", none);
     else if (fc_rdf_find_iri(rdf, FC_DCAT "Catalog") != FC_RDF_NONE)
-        fc_rdf_format(out, size, "%s: its dcat:Catalog is empty", none);
+        fc_rdf_snprintf(out, size, "%s: its dcat:Catalog is empty", none);
     else if (class != FC_RDF_NONE)
-        fc_rdf_format(out, size,
-                      "%s: it mostly describes <%.100s>. Convert it to DCAT, or use fedcat publish "
-                      "for a single description in JSON",
-                      none, (const char *)fc_rdf_term(rdf, class).text.data);
+        fc_rdf_snprintf(
+            out, size,
+            "%s: it mostly describes <%.100s>. Convert it to DCAT, or use fedcat publish "
+            "for a single description in JSON",
+            none, (const char *)fc_rdf_term(rdf, class).text.data);
     else if (count > 0)
-        fc_rdf_format(out, size, "%s: nothing in it has a class; add \"a dcat:Dataset\"", none);
+        fc_rdf_snprintf(out, size, "%s: nothing in it has a class; add \"a dcat:Dataset\"", none);
     else
-        fc_rdf_format(out, size, "%s: it has no records or statements", none);
+        fc_rdf_snprintf(out, size, "%s: it has no records or statements", none);
     return out;
 }

@@ -23,7 +23,7 @@ static const struct fc_cell *cell_at(const struct fc_workbook *book,
 {
     const struct fc_cell *heading = layout->headings[column];
     const struct fc_cell *cell = heading ? fc_workbook_cell(book, row, heading->column) : NULL;
-    return cell && !fc_local_is_nothing(fc_workbook_text(book, cell->text)) ? cell : NULL;
+    return cell && !fc_local_is_placeholder(fc_workbook_text(book, cell->text)) ? cell : NULL;
 }
 
 static const struct fc_cell *cell_of(const struct fc_register_sheet *sheet,
@@ -65,7 +65,7 @@ static const char *read_required(const struct fc_register_sheet *sheet, struct f
 bool fc_register_sheet_covers(const struct fc_code *wanted, const struct fc_code *scheme)
 {
     const struct fc_code *any_edition = fc_code_without_edition(wanted);
-    return scheme == any_edition || fc_code_narrows(scheme, any_edition);
+    return scheme == any_edition || fc_code_is_in_family(scheme, any_edition);
 }
 
 static const struct fc_code *read_scheme(const struct fc_register_sheet *sheet,
@@ -176,7 +176,7 @@ static const char *read_day(struct fc_register_sheet *sheet, struct fc_register_
                                  text, day_first, month_first);
         return NULL;
     }
-    return fc_sheet_copy(&sheet->memory, fc_span_str(day));
+    return fc_sheet_copy_text(&sheet->memory, fc_span_str(day));
 }
 
 static void read_period(struct fc_register_sheet *sheet, struct fc_register_line *line)
@@ -273,7 +273,8 @@ static void read_offers(struct fc_register_sheet *sheet, struct fc_register_plac
     line->offers = fc_sheet_alloc(&sheet->memory, count * sizeof *line->offers);
     line->row.offers = line->offers;
     while (line->offers && line->row.offer_count < count)
-        line->offers[line->row.offer_count++].key = fc_sheet_copy(&sheet->memory, next_key(&list));
+        line->offers[line->row.offer_count++].key =
+            fc_sheet_copy_text(&sheet->memory, next_key(&list));
 }
 
 static struct fc_register_place place(struct fc_register_line *line, enum fc_register_column column)

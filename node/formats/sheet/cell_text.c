@@ -105,7 +105,7 @@ struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id id, const char *text
         field->type == FC_VALUE_AGENT || has_compound_items(field->type) ||
         listed_name(field, text) ||
         (field->type == FC_VALUE_THEME && fc_theme_find(fc_span_str(text))) ||
-        (field->type == FC_VALUE_PLACE && fc_country_named(fc_span_str(text)));
+        (field->type == FC_VALUE_PLACE && fc_country_find_by_name(fc_span_str(text)));
     if (!field->list)
         items.separators = NULL;
     else if (items.urls)
@@ -215,8 +215,8 @@ const char *fc_sheet_render_cell(struct fc_sheet_model *model, const struct fc_s
     if (!node)
         return "";
     const char *predicate = fc_sheet_predicate(node, &field->property);
-    for (struct fc_sheet_statement *each = fc_sheet_find(node->first, predicate); each;
-         each = fc_sheet_find(each->next, predicate)) {
+    for (struct fc_sheet_statement *each = fc_sheet_find_statement(node->first, predicate); each;
+         each = fc_sheet_find_statement(each->next, predicate)) {
         if (!fc_sheet_is_in_language(id, each, language))
             continue;
         const char *item = fc_sheet_render_value(model, id, each);
@@ -274,12 +274,12 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
 
     /* Text also gets one cell for each language that it has. */
     const char *predicate = fc_sheet_predicate(node, &field->property);
-    struct fc_sheet_statement *values = fc_sheet_find(node->first, predicate);
+    struct fc_sheet_statement *values = fc_sheet_find_statement(node->first, predicate);
     for (struct fc_sheet_statement *each = values; each;
-         each = fc_sheet_find(each->next, predicate)) {
+         each = fc_sheet_find_statement(each->next, predicate)) {
         struct fc_sheet_statement *first_in_language = values;
         while (strcasecmp(first_in_language->language, each->language) != 0)
-            first_in_language = fc_sheet_find(first_in_language->next, predicate);
+            first_in_language = fc_sheet_find_statement(first_in_language->next, predicate);
         if (first_in_language == each && each->language[0])
             add_cell(renderer, id, each->language,
                      fc_sheet_render_cell(renderer->model, node, id, each->language));

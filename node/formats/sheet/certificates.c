@@ -72,7 +72,7 @@ static bool read_period(struct fc_sheet_model *model, const char *text,
         end += strspn(end, " ");
         if (!is_date(end))
             continue;
-        const char *start = fc_sheet_copy(model, fc_ascii_trim(fc_span(text, len)));
+        const char *start = fc_sheet_copy_text(model, fc_ascii_trim(fc_span(text, len)));
         if (is_date(start)) {
             set_detail(certificate, FROM, start);
             set_detail(certificate, UNTIL, end);
@@ -131,7 +131,7 @@ static struct certificate read_details(struct fc_sheet_model *model, struct fc_s
     struct certificate certificate = {0};
     while (text.len > 0) {
         const size_t len = detail_length(text);
-        read_detail(model, fc_sheet_copy(model, fc_ascii_strip(fc_span(text.data, len))),
+        read_detail(model, fc_sheet_copy_text(model, fc_ascii_strip(fc_span(text.data, len))),
                     &certificate);
         text = fc_span_from(text, len < text.len ? len + 1 : len);
     }
@@ -158,8 +158,8 @@ static bool add_dates(const struct fc_sheet_item *item, const struct certificate
         if (!certificate->values[i])
             continue;
         /* FC_COL_VALID_UNTIL only tells the parser to expect a date. */
-        dates[i] = fc_sheet_read_part(item->reading, item->cell, FC_COL_VALID_UNTIL,
-                                      certificate->values[i]);
+        dates[i] = fc_sheet_parse_date_or_number(item->reading, item->cell, FC_COL_VALID_UNTIL,
+                                                 certificate->values[i]);
         if (!dates[i])
             return false;
         fc_sheet_add_statement(&item->reading->model, node, predicates[i],
@@ -183,12 +183,12 @@ static void add_auditor_and_link(struct fc_sheet_model *model,
     if (certificate->values[DETAIL_URL])
         fc_sheet_add_statement(
             model, node, FC_SERVICE_SCHEMA "url",
-            fc_sheet_link(fc_sheet_node(model, certificate->values[DETAIL_URL], NULL)));
+            fc_sheet_link_to(fc_sheet_node(model, certificate->values[DETAIL_URL], NULL)));
     if (!certificate->values[AUDITOR])
         return;
     struct fc_sheet_node *auditor = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Organization");
     fc_sheet_add_text(model, auditor, FC_SERVICE_SCHEMA "name", certificate->values[AUDITOR]);
-    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "issuedBy", fc_sheet_link(auditor));
+    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "issuedBy", fc_sheet_link_to(auditor));
 }
 
 /* Parses "NAME (DETAILS)" into a schema:Certification node. If the brackets hold no recognised
@@ -212,7 +212,7 @@ bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_shee
 
     const struct fc_code *scheme = scheme_of(name);
     struct fc_sheet_item named = *item;
-    named.text = fc_sheet_copy(model, name);
+    named.text = fc_sheet_copy_text(model, name);
     if (!scheme)
         fc_sheet_report_unclear(&named, "is not a known scheme",
                                 "if it is one, separate certificates with semicolons, and write "
@@ -228,6 +228,6 @@ bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_shee
     struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Certification");
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", named.text);
     add_auditor_and_link(model, &certificate, node);
-    *value = fc_sheet_link(node);
+    *value = fc_sheet_link_to(node);
     return add_dates(item, &certificate, node);
 }

@@ -97,8 +97,9 @@ static unsigned required_convention(const struct fc_sheet_reading *reading,
 
 /* Parses `text`, which is all or part of the cell, as the date, size or price that `field` holds.
  * Returns its standard form, or NULL after reporting an error. */
-const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
-                               enum fc_sheet_field_id field, const char *text)
+const char *fc_sheet_parse_date_or_number(struct fc_sheet_reading *reading,
+                                          const struct fc_sheet_cell *cell,
+                                          enum fc_sheet_field_id field, const char *text)
 {
     const bool is_date = fc_sheet_fields[field].type == FC_VALUE_DATE;
     char values[2][FC_LOCAL_BYTES], unpadded[32];
@@ -112,14 +113,15 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
      * number format shows takes precedence. */
     struct fc_heading heading = column->meaning;
     heading.field = field;
-    if (fc_local_is_size_unit(fc_sheet_unit_of(reading, cell)))
-        (void)snprintf(heading.note, sizeof heading.note, "%s", fc_sheet_unit_of(reading, cell));
+    if (fc_local_is_size_unit(fc_sheet_format_unit_of(reading, cell)))
+        (void)snprintf(heading.note, sizeof heading.note, "%s",
+                       fc_sheet_format_unit_of(reading, cell));
 
     unsigned valid =
         fc_sheet_parse_both_ways(&heading, fc_sheet_layout_of(reading, cell->row)->language,
                                  cell->kind == FC_CELL_NUMBER ? unpadded : text, values);
     if (is_date && !valid && read_serial(reading, cell, values[0]))
-        return fc_sheet_copy(&reading->model, fc_span_str(values[0]));
+        return fc_sheet_copy_text(&reading->model, fc_span_str(values[0]));
 
     unsigned required = required_convention(reading, cell, is_date);
     if (required)
@@ -141,7 +143,7 @@ const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc
                                 : "with another number of decimals, or specify --decimal point or "
                                   "--decimal comma");
     else
-        return fc_sheet_copy(&reading->model,
-                             fc_span_str(valid == FC_SECOND_CONVENTION ? values[1] : values[0]));
+        return fc_sheet_copy_text(
+            &reading->model, fc_span_str(valid == FC_SECOND_CONVENTION ? values[1] : values[0]));
     return NULL;
 }

@@ -21,7 +21,7 @@ bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_st
     *value = fc_sheet_literal(item->text, "", "");
     if (!code && item->field != FC_COL_LAW)
         return true;
-    *value = fc_sheet_link(fc_sheet_node(model, NULL, field->property.range));
+    *value = fc_sheet_link_to(fc_sheet_node(model, NULL, field->property.range));
     fc_sheet_add_text(model, value->node, field->country, code ? code : item->text);
     return true;
 }
@@ -43,7 +43,8 @@ static void add_country(const struct fc_sheet_item *item, struct fc_sheet_node *
     struct fc_sheet_model *model = &item->reading->model;
     if (item->field == FC_COL_PARENTS) {
         struct fc_sheet_node *address = fc_sheet_node(model, NULL, FC_SERVICE_GX "Address");
-        fc_sheet_add_statement(model, node, FC_SERVICE_GX "legalAddress", fc_sheet_link(address));
+        fc_sheet_add_statement(model, node, FC_SERVICE_GX "legalAddress",
+                               fc_sheet_link_to(address));
         node = address;
     }
     fc_sheet_add_text(model, node, fc_sheet_fields[item->field].country, code);
@@ -64,7 +65,8 @@ bool fc_sheet_parse_company(const struct fc_sheet_item *item, struct fc_sheet_st
 
     struct fc_sheet_node *node =
         fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range);
-    fc_sheet_add_text(model, node, FC_SERVICE_GX "legalName", fc_sheet_copy(model, company.name));
+    fc_sheet_add_text(model, node, FC_SERVICE_GX "legalName",
+                      fc_sheet_copy_text(model, company.name));
     /* Try the whole text first, because a country's name may contain a comma, as in "Korea,
      * Republic of". */
     if (fc_sheet_find_country(company.countries))
@@ -74,6 +76,6 @@ bool fc_sheet_parse_company(const struct fc_sheet_item *item, struct fc_sheet_st
             add_country(
                 item, node,
                 fc_sheet_find_country(fc_ascii_trim(fc_span_take(&company.countries, ','))));
-    *value = fc_sheet_link(node);
+    *value = fc_sheet_link_to(node);
     return true;
 }

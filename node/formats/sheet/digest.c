@@ -125,7 +125,8 @@ void fc_sheet_digest_rows(struct fc_sheet_reading *reading, const struct fc_shee
         const uint16_t column = fc_sheet_column_number(slot->field, slot->language);
         /* Skip slots for which the offer's worksheets have no column. The ID and the token are
          * never hashed. */
-        if (!reading->merged.present[i] || slot->field == FC_COL_ID || slot->field == FC_COL_TOKEN)
+        if (!reading->merged.has_column[i] || slot->field == FC_COL_ID ||
+            slot->field == FC_COL_TOKEN)
             continue;
         /* The export may have been in another language. If translating the cells back gives the
          * exported hash, they have not been edited. */

@@ -6,7 +6,7 @@
  * many are left on both sides, they are paired in order. After that, a file without a row is
  * removed, and a row without a file creates one.
  *
- * A slot is a field in one language. `present[slot]` says whether the sheet has a column for it,
+ * A slot is a field in one language. `has_column[slot]` says whether the sheet has a column for it,
  * and `reading->merged` combines all rows of the offer. */
 #include "node/formats/sheet/reading.h"
 #include "store/util/quick_hash.h"
@@ -61,7 +61,7 @@ static bool compute_fingerprints(struct fc_sheet_reading *reading, struct file *
     int licence_slot = fc_sheet_slot_of(reading, FC_COL_LICENCE);
     for (size_t i = 0; i < reading->slot_count; i++) {
         const struct fc_sheet_slot *slot = &reading->slots[i];
-        if (!fc_sheet_is_file_field(slot->field) || !reading->merged.present[i])
+        if (!fc_sheet_is_file_field(slot->field) || !reading->merged.has_column[i])
             continue;
         if (file->row)
             add_to_fingerprints(file, slot, i,
@@ -146,10 +146,11 @@ static void mirror_download_url(struct fc_sheet_model *model, struct fc_sheet_no
     const char *access = fc_sheet_fields[FC_COL_ACCESS_URL].property.iri;
     const char *download = fc_sheet_fields[FC_COL_DOWNLOAD_URL].property.iri;
     struct fc_sheet_statement *each;
-    for (each = fc_sheet_find(node->first, access); each; each = fc_sheet_find(node->first, access))
+    for (each = fc_sheet_find_statement(node->first, access); each;
+         each = fc_sheet_find_statement(node->first, access))
         fc_sheet_remove_statement(node, each);
-    for (each = fc_sheet_find(node->first, download); each;
-         each = fc_sheet_find(each->next, download))
+    for (each = fc_sheet_find_statement(node->first, download); each;
+         each = fc_sheet_find_statement(each->next, download))
         fc_sheet_add_statement(model, node, access, *each);
 }
 
@@ -165,10 +166,10 @@ static void patch_file(struct fc_sheet_reading *reading, const struct file *file
         strcmp(access, fc_sheet_render_cell(model, file->node, FC_COL_DOWNLOAD_URL, "")) == 0;
     for (size_t i = 0; i < reading->slot_count; i++) {
         const struct fc_sheet_slot *slot = &reading->slots[i];
-        if (!fc_sheet_is_file_field(slot->field) || !file->row->present[i] ||
+        if (!fc_sheet_is_file_field(slot->field) || !file->row->has_column[i] ||
             (mirrors && slot->field == FC_COL_ACCESS_URL))
             continue;
-        const bool changed = fc_sheet_patch(reading, file->node, slot, file->row->cells[i]);
+        const bool changed = fc_sheet_apply_cells(reading, file->node, slot, file->row->cells[i]);
         if (changed && mirrors && slot->field == FC_COL_DOWNLOAD_URL)
             mirror_download_url(model, file->node);
     }
@@ -199,7 +200,7 @@ static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct 
         return false;
     for (const struct file *file = files->rows; file < files->rows + files->row_count; file++) {
         const struct fc_sheet_cell *cell = file->row->cells[slot];
-        if (file->is_new || !file->row->present[slot] || has_licence(model, file->node))
+        if (file->is_new || !file->row->has_column[slot] || has_licence(model, file->node))
             continue;
         if (agreed && cell && strcmp(agreed->text, cell->text) != 0)
             return false;
@@ -208,7 +209,7 @@ static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct 
         has_inheriting_row = true;
     }
     if (has_inheriting_row)
-        fc_sheet_patch(reading, model->subject, &reading->slots[slot], agreed);
+        fc_sheet_apply_cells(reading, model->subject, &reading->slots[slot], agreed);
     return has_inheriting_row;
 }
 
@@ -226,7 +227,7 @@ static void patch_licences(struct fc_sheet_reading *reading, const struct files 
      * when the files have just been removed. */
     if (files->row_count == 0) {
         if (files->old_count == 0 || licence_cells)
-            fc_sheet_patch(reading, model->subject, &reading->slots[slot], licence_cells);
+            fc_sheet_apply_cells(reading, model->subject, &reading->slots[slot], licence_cells);
         return;
     }
 
@@ -247,7 +248,7 @@ static void patch_licences(struct fc_sheet_reading *reading, const struct files 
         const bool overrides_offer =
             !applied_to_offer && cell && strcmp(cell->text, inherited) != 0;
         if (has_own || file->is_new || overrides_offer)
-            fc_sheet_patch(reading, file->node, &reading->slots[slot], cell);
+            fc_sheet_apply_cells(reading, file->node, &reading->slots[slot], cell);
     }
 }
 
@@ -272,13 +273,13 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
         file->is_new = !file->matched;
         if (file->is_new) {
             file->node = fc_sheet_node(model, NULL, fc_sheet_distribution.range);
-            fc_sheet_add_statement(model, model->subject, predicate, fc_sheet_link(file->node));
+            fc_sheet_add_statement(model, model->subject, predicate, fc_sheet_link_to(file->node));
         }
         patch_file(reading, file);
     }
 
     int licence = fc_sheet_slot_of(reading, FC_COL_LICENCE);
-    if (licence >= 0 && reading->merged.present[licence])
+    if (licence >= 0 && reading->merged.has_column[licence])
         patch_licences(reading, &files, licence);
 }
 

@@ -59,7 +59,7 @@ struct grouping {
     enum fc_err err;
 };
 
-char *fc_sheet_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES])
+char *fc_sheet_key_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES])
 {
     char hex[17];
     fc_hex(participant->b, 8, hex);
@@ -115,7 +115,7 @@ static const char *next_cell_text(struct fc_sheet_reading *reading, size_t row,
     const struct fc_sheet_column *columns = fc_sheet_layout_of(reading, row)->columns;
     while (*at < book->rows[row].count) {
         const struct fc_cell *cell = &book->cells[book->rows[row].first + (*at)++];
-        if (columns[cell->column].used && columns[cell->column].meaning.field == field)
+        if (columns[cell->column].is_imported && columns[cell->column].meaning.field == field)
             return fc_workbook_text(book, cell->text);
     }
     return NULL;
@@ -142,14 +142,14 @@ static const char *compose_key(struct grouping *grouping, const char *infix, con
     return grouping->key.failed ? "" : (const char *)grouping->key.data;
 }
 
-/* Whether an entry is published under the key. `sink->current` looks it up. FC_E_WITHHELD means
- * that the entry exists, but was blocked and its document deleted. */
+/* Whether an entry is published under the key. `sink->get_published` looks it up. FC_E_WITHHELD
+ * means that the entry exists, but was blocked and its document deleted. */
 static bool entry_exists(struct grouping *grouping, const char *key)
 {
     const struct fc_sheet_sink *sink = grouping->reading->sink;
-    if (!sink->current)
+    if (!sink->get_published)
         return false;
-    enum fc_err err = sink->current(sink->ctx, key, NULL);
+    enum fc_err err = sink->get_published(sink->ctx, key, NULL);
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         grouping->err = err;
     return err == FC_OK || err == FC_E_WITHHELD;
@@ -244,7 +244,7 @@ static void collect_candidates(struct grouping *grouping)
 {
     struct fc_sheet_reading *reading = grouping->reading;
     const struct fc_sheet_sink *sink = reading->sink;
-    if (grouping->has_candidates || !sink->entries)
+    if (grouping->has_candidates || !sink->list_published)
         return;
     grouping->has_candidates = true;
     for (size_t row = 0; row < reading->book.row_count; row++) {
@@ -255,7 +255,8 @@ static void collect_candidates(struct grouping *grouping)
 
     /* FC_E_BOUND means that there were too many entries to list them all. Those that were listed
      * are still used. */
-    enum fc_err err = sink->entries(sink->ctx, grouping->base, add_entry_candidates, grouping);
+    enum fc_err err =
+        sink->list_published(sink->ctx, grouping->base, add_entry_candidates, grouping);
     if (grouping->err == FC_OK && err != FC_E_BOUND)
         grouping->err = err;
     if (grouping->candidate_count > 1)
@@ -397,7 +398,7 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
     for (size_t i = 0; i < book->rows[row].count; i++) {
         const struct fc_cell *cell = &book->cells[book->rows[row].first + i];
         const struct fc_sheet_column *column = &columns[cell->column];
-        if (!column->used || column->meaning.field == FC_COL_TOKEN)
+        if (!column->is_imported || column->meaning.field == FC_COL_TOKEN)
             continue;
         repeats_headings = repeats_headings &&
                            strcasecmp(column->heading, fc_workbook_text(book, cell->text)) == 0;
@@ -470,8 +471,8 @@ static void index_old_values(struct grouping *grouping, const struct fc_sheet_no
                              enum fc_sheet_field_id field, uint32_t key)
 {
     const char *predicate = fc_sheet_fields[field].property.iri;
-    for (struct fc_sheet_statement *each = fc_sheet_find(node->first, predicate); each;
-         each = fc_sheet_find(each->next, predicate))
+    for (struct fc_sheet_statement *each = fc_sheet_find_statement(node->first, predicate); each;
+         each = fc_sheet_find_statement(each->next, predicate))
         map_put(grouping, field == FC_COL_TITLE ? "old title" : "old url",
                 fc_sheet_render_value(&grouping->reading->model, field, each), key);
 }
@@ -554,9 +555,9 @@ static void assign_missing_keys(struct grouping *grouping)
     size_t first = 0;
     while (first < reading->group_count && reading->groups[first].key)
         first++;
-    if (first < reading->group_count && sink->entries && grouping->err == FC_OK) {
+    if (first < reading->group_count && sink->list_published && grouping->err == FC_OK) {
         const char *prefix = compose_key(grouping, TITLE_PART, "");
-        enum fc_err err = sink->entries(sink->ctx, prefix, index_old_entry, grouping);
+        enum fc_err err = sink->list_published(sink->ctx, prefix, index_old_entry, grouping);
         if (grouping->err == FC_OK)
             grouping->err = err;
         reuse_existing_keys(grouping, FC_COL_TITLE);

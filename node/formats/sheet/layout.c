@@ -87,7 +87,7 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
     const struct fc_sheet_column *chosen[FC_SHEET_SLOTS_MAX] = {0};
     struct fc_sheet_column *end = layout->columns + layout->column_count;
     for (const struct fc_sheet_column *column = layout->columns; column < end; column++) {
-        if (!column->used)
+        if (!column->is_imported)
             continue;
         const struct fc_sheet_column *earlier = chosen[column->slot];
         if (!earlier || (earlier->meaning.synonym && !column->meaning.synonym))
@@ -95,12 +95,12 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
     }
 
     for (struct fc_sheet_column *column = layout->columns; column < end; column++) {
-        const struct fc_sheet_column *other = column->used ? chosen[column->slot] : NULL;
+        const struct fc_sheet_column *other = column->is_imported ? chosen[column->slot] : NULL;
         if (!other || fc_sheet_fields[column->meaning.field].list ||
             strcmp(other->heading, column->heading) == 0)
             continue;
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
-        column->used = false;
+        column->is_imported = false;
         fc_sheet_report(reading, &place, "duplicate_column", true,
                         "this column is not imported, because \"%.80s\" has the same meaning: "
                         "rename or remove one of them",
@@ -108,8 +108,8 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
     }
 }
 
-/* Creates the layout's columns, parses their headings, and assigns them to slots. `column->used`
- * says whether a column is imported. */
+/* Creates the layout's columns, parses their headings, and assigns them to slots.
+ * `column->is_imported` says whether a column is imported. */
 static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
 {
     const struct fc_workbook *book = &reading->book;
@@ -127,17 +127,17 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
         struct fc_sheet_column *column = &layout->columns[book->cells[i].column];
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
         column->heading = fc_workbook_text(book, book->cells[i].text);
-        column->used = fc_heading_find(column->heading, &column->meaning);
+        column->is_imported = fc_heading_find(column->heading, &column->meaning);
         /* Note a heading that is about who may see the offer, so that offer_cells.c can refuse rows
          * that are marked as restricted. */
-        if (!column->used || fc_sheet_is_buyers_field(column->meaning.field))
-            column->label = fc_audience_label_of(fc_span_str(column->heading));
-        if (!column->used) {
+        if (!column->is_imported || fc_sheet_is_buyers_field(column->meaning.field))
+            column->audience_label = fc_audience_label_of(fc_span_str(column->heading));
+        if (!column->is_imported) {
             fc_sheet_report(reading, &place, "unknown_column", true,
                             "unknown heading, so this column is not imported: use a heading of the "
                             "template");
         } else if (assign_slot(reading, column)) {
-            layout->present[column->slot] = true;
+            layout->has_column[column->slot] = true;
         } else {
             fc_sheet_report(reading, &place, "too_large", false,
                             "more than the limit of %d different headings: split the sheet",
@@ -217,7 +217,7 @@ static void record_convention_evidence(struct fc_sheet_reading *reading,
         fc_sheet_report(reading, &place, "unknown_column", true,
                         "this column has no heading, so it is not imported: add one");
     }
-    if (column->used && cell->kind == FC_CELL_TEXT) {
+    if (column->is_imported && cell->kind == FC_CELL_TEXT) {
         unsigned valid = fc_sheet_parse_both_ways(&column->meaning, layout->language, text, values);
         if (valid == FC_FIRST_CONVENTION || valid == FC_SECOND_CONVENTION)
             column->evidence |= valid;

@@ -56,6 +56,6 @@ bool fc_local_is_reformatted(const char *original, const char *text);
 size_t fc_local_space_length(struct fc_span text);
 
 /* Whether the text says that there is no value, as "-" and "n/a" do. */
-bool fc_local_is_nothing(const char *text);
+bool fc_local_is_placeholder(const char *text);
 
 #endif

@@ -42,7 +42,7 @@ static bool is_one_of(const char *phrases, struct fc_span text)
     return !memchr(phrase + 1, '|', len) && strstr(phrases, phrase);
 }
 
-bool fc_local_is_nothing(const char *text)
+bool fc_local_is_placeholder(const char *text)
 {
     return is_one_of(no_value, fc_span_str(text));
 }
@@ -213,7 +213,7 @@ bool fc_local_parse_price(const char *text, bool decimal_comma, char out[FC_LOCA
     currency[0] = '\0';
     if (is_one_of(free_of_charge, fc_span_str(text))) {
         text = "0";
-    } else if (dash && !strpbrk(text, "0123456789") && !fc_local_is_nothing(text)) {
+    } else if (dash && !strpbrk(text, "0123456789") && !fc_local_is_placeholder(text)) {
         /* Excel's accounting format writes zero as "-   €". */
         (void)snprintf(out, FC_LOCAL_BYTES, "%.*s0%s", (int)(dash - text), text, dash + 1);
         text = out;

@@ -19,7 +19,7 @@
 #define SHEET_START   CONTEXT_START "\"sheet\":\"urn:fedcat:sheet:\","
 #define EDITED_START  CONTEXT_START "\"@version\":1.1,"
 
-bool fc_sheet_is_origin_of(struct fc_span document)
+bool fc_sheet_created_document(struct fc_span document)
 {
     return fc_span_begins(document, fc_span_str(SHEET_START));
 }
@@ -41,7 +41,7 @@ void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size)
     return memset(memory, 0, size);
 }
 
-const char *fc_sheet_copy(struct fc_sheet_model *model, struct fc_span text)
+const char *fc_sheet_copy_text(struct fc_sheet_model *model, struct fc_span text)
 {
     if (text.len == 0)
         return "";
@@ -57,7 +57,7 @@ struct fc_sheet_statement fc_sheet_literal(const char *text, const char *datatyp
     return (struct fc_sheet_statement){.text = text, .datatype = datatype, .language = language};
 }
 
-struct fc_sheet_statement fc_sheet_link(struct fc_sheet_node *node)
+struct fc_sheet_statement fc_sheet_link_to(struct fc_sheet_node *node)
 {
     return (struct fc_sheet_statement){.node = node, .text = "", .datatype = "", .language = ""};
 }
@@ -98,11 +98,12 @@ struct fc_sheet_node *fc_sheet_node(struct fc_sheet_model *model, const char *ir
 {
     struct fc_sheet_node *node = new_node(model, iri);
     if (type)
-        fc_sheet_add_statement(model, node, FC_RDF_TYPE, fc_sheet_link(new_node(model, type)));
+        fc_sheet_add_statement(model, node, FC_RDF_TYPE, fc_sheet_link_to(new_node(model, type)));
     return node;
 }
 
-struct fc_sheet_statement *fc_sheet_find(struct fc_sheet_statement *from, const char *predicate)
+struct fc_sheet_statement *fc_sheet_find_statement(struct fc_sheet_statement *from,
+                                                   const char *predicate)
 {
     while (from && strcmp(from->predicate, predicate) != 0)
         from = from->next;
@@ -112,7 +113,7 @@ struct fc_sheet_statement *fc_sheet_find(struct fc_sheet_statement *from, const 
 const char *fc_sheet_predicate(const struct fc_sheet_node *node,
                                const struct fc_sheet_property *property)
 {
-    if (!property->aliases || fc_sheet_find(node->first, property->iri))
+    if (!property->aliases || fc_sheet_find_statement(node->first, property->iri))
         return property->iri;
     for (const struct fc_sheet_statement *each = node->first; each; each = each->next) {
         const char *local = fc_iri_local(each->predicate);
@@ -128,9 +129,9 @@ const char *fc_sheet_predicate(const struct fc_sheet_node *node,
 struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
                                               const char *predicate)
 {
-    from = fc_sheet_find(from, predicate);
+    from = fc_sheet_find_statement(from, predicate);
     while (from && !from->node)
-        from = fc_sheet_find(from->next, predicate);
+        from = fc_sheet_find_statement(from->next, predicate);
     return from;
 }
 
@@ -144,13 +145,14 @@ struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node)
 {
     static const struct fc_sheet_property label = {FC_FOAF "name",
                                                    " name prefLabel label title legalName fn "};
-    struct fc_sheet_statement *found = fc_sheet_find(node->first, fc_sheet_predicate(node, &label));
+    struct fc_sheet_statement *found =
+        fc_sheet_find_statement(node->first, fc_sheet_predicate(node, &label));
     return found && !found->node ? found : NULL;
 }
 
 const char *fc_sheet_adopt_buf(struct fc_sheet_model *model, struct fc_buf *text)
 {
-    const char *kept = fc_sheet_copy(model, fc_buf_span(text));
+    const char *kept = fc_sheet_copy_text(model, fc_buf_span(text));
     if (text->failed)
         model->err = FC_E_NOMEM;
     fc_buf_finish(text);
@@ -221,7 +223,7 @@ static void read_statements(struct fc_sheet_model *model, const char *key, struc
 {
     bool is_read = false;
     /* fc_dcat_is_split recognises the documents into which an import splits a catalogue. */
-    if (fc_sheet_is_origin_of(document))
+    if (fc_sheet_created_document(document))
         model->origin = FC_ORIGIN_SHEET;
     else if (fc_dcat_is_split(document))
         model->origin = FC_ORIGIN_IMPORT;
@@ -281,7 +283,7 @@ static void build_nodes(struct fc_sheet_model *model, const char *key)
             value = fc_sheet_literal(string_of(object.text), string_of(object.datatype),
                                      string_of(object.language));
         } else {
-            value = fc_sheet_link(node_of(model, nodes, triple->o));
+            value = fc_sheet_link_to(node_of(model, nodes, triple->o));
             value.node->references++;
         }
         fc_sheet_add_statement(model, node_of(model, nodes, triple->s),

@@ -69,7 +69,7 @@ FC_MUST_USE enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struc
 void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size);
 
 /* Returns a NUL-terminated copy that the model owns, or "" if memory ran out. */
-const char *fc_sheet_copy(struct fc_sheet_model *model, struct fc_span text);
+const char *fc_sheet_copy_text(struct fc_sheet_model *model, struct fc_span text);
 
 /* Creates a node. `iri` and `type` may be NULL. */
 struct fc_sheet_node *fc_sheet_node(struct fc_sheet_model *model, const char *iri,
@@ -78,7 +78,7 @@ struct fc_sheet_node *fc_sheet_node(struct fc_sheet_model *model, const char *ir
 /* These two make the object of a statement, to be passed to fc_sheet_add_statement. */
 struct fc_sheet_statement fc_sheet_literal(const char *text, const char *datatype,
                                            const char *language);
-struct fc_sheet_statement fc_sheet_link(struct fc_sheet_node *node);
+struct fc_sheet_statement fc_sheet_link_to(struct fc_sheet_node *node);
 void fc_sheet_add_statement(struct fc_sheet_model *model, struct fc_sheet_node *node,
                             const char *predicate, struct fc_sheet_statement value);
 
@@ -92,9 +92,10 @@ const char *fc_sheet_predicate(const struct fc_sheet_node *node,
                                const struct fc_sheet_property *property);
 
 /* Returns the first statement with the predicate, starting at `from`, or NULL. */
-struct fc_sheet_statement *fc_sheet_find(struct fc_sheet_statement *from, const char *predicate);
+struct fc_sheet_statement *fc_sheet_find_statement(struct fc_sheet_statement *from,
+                                                   const char *predicate);
 
-/* Like fc_sheet_find, but skips literals. */
+/* Like fc_sheet_find_statement, but skips literals. */
 struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
                                               const char *predicate);
 

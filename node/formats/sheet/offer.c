@@ -16,9 +16,9 @@
 /* Returns the field's first value in any language, or NULL. */
 static const char *first_value(struct fc_sheet_model *model, enum fc_sheet_field_id field)
 {
-    const struct fc_sheet_statement *found =
-        fc_sheet_find(model->subject->first,
-                      fc_sheet_predicate(model->subject, &fc_sheet_fields[field].property));
+    const struct fc_sheet_statement *found = fc_sheet_find_statement(
+        model->subject->first,
+        fc_sheet_predicate(model->subject, &fc_sheet_fields[field].property));
     return found ? fc_sheet_render_value(model, field, found) : NULL;
 }
 
@@ -34,9 +34,9 @@ static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field
 static void patch_entry(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_model *model = &reading->model;
-    const struct fc_sheet_statement *old_title =
-        fc_sheet_find(model->subject->first,
-                      fc_sheet_predicate(model->subject, &fc_sheet_fields[FC_COL_TITLE].property));
+    const struct fc_sheet_statement *old_title = fc_sheet_find_statement(
+        model->subject->first,
+        fc_sheet_predicate(model->subject, &fc_sheet_fields[FC_COL_TITLE].property));
     bool needs_title = reading->is_new || old_title;
 
     fc_sheet_patch_fields(reading);
@@ -104,8 +104,8 @@ static enum fc_err load_entry(struct fc_sheet_reading *reading, const char *key)
     const struct fc_sheet_sink *sink = reading->sink;
     fc_buf_clear(&reading->current);
     enum fc_err err = FC_E_MISSING;
-    if (sink->current && key[0])
-        err = sink->current(sink->ctx, key, &reading->current);
+    if (sink->get_published && key[0])
+        err = sink->get_published(sink->ctx, key, &reading->current);
     const struct fc_span current = fc_buf_span(&reading->current);
     reading->is_new = err != FC_OK;
     reading->withheld = err == FC_E_WITHHELD;
@@ -133,7 +133,7 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
                               const char *key)
 {
     enum fc_err err = load_entry(reading, key);
-    reading->exported = 0; /* the export's version, which the token check sets */
+    reading->export_version = 0; /* the export's version, which the token check sets */
     if (err == FC_OK && fc_part_is(fc_span_str(key)))
         fc_sheet_report(
             reading, &(struct fc_sheet_cell){.row = group->first}, "not_editable", false,
@@ -198,7 +198,7 @@ enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
         .worksheet = fc_workbook_text(book, book->worksheets[row->worksheet].name),
         .row = row->number,
         .fields = reading->changes,
-        .exported = reading->exported};
+        .exported = reading->export_version};
     if (changed && !reading->failed)
         offer.document = fc_buf_span(&reading->document);
     if (offer.change == FC_SHEET_CHANGED)

@@ -21,13 +21,13 @@ static void check_audience(struct fc_sheet_reading *reading, const struct fc_she
 {
     /* `label` says whether the column's heading is about visibility. The check is skipped if the
      * user has stated an audience with --for or --public. */
-    const enum fc_audience_label label = cell->column->label;
+    const enum fc_audience_label label = cell->column->audience_label;
     if (reading->options->audience_stated || reading->failed ||
         !fc_audience_asks_secrecy(label, fc_span_str(cell->text)))
         return;
     /* A placeholder such as "-" or "n/a" asks for nothing, except under a heading like "Public",
      * where it may mean "no". A question mark does not count as a placeholder here. */
-    if (label != FC_LABEL_IS_PUBLIC && fc_local_is_nothing(cell->text) && cell->text[0] != '?')
+    if (label != FC_LABEL_IS_PUBLIC && fc_local_is_placeholder(cell->text) && cell->text[0] != '?')
         return;
     fc_sheet_report(reading, cell, "audience", false,
                     "\"%.60s\" suggests that this offer is not public, but no column restricts an "
@@ -61,18 +61,18 @@ static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *r
 
         check_audience(reading, &cell);
         /* Warn if a column that is not imported holds a status such as "discontinued". */
-        if (!column->used && fc_sheet_find_status(cell.text))
+        if (!column->is_imported && fc_sheet_find_status(cell.text))
             fc_sheet_report(reading, &cell, "unclear_value", true,
                             "\"%.60s\" is not imported, so the offer looks current: call the "
                             "column \"Service status\"",
                             cell.text);
 
         /* The parsers for a service's values get ordinary spaces in place of no-break ones. */
-        if (column->used && fc_sheet_is_service_value(column->meaning.field))
+        if (column->is_imported && fc_sheet_is_service_value(column->meaning.field))
             cell.text = fc_sheet_plain_spaces(&reading->model, cell.text);
-        if (column->used)
+        if (column->is_imported)
             append_cell(&reading->model, &row->cells[column->slot], cell);
-        if (column->used && !fc_sheet_is_file_field(column->meaning.field))
+        if (column->is_imported && !fc_sheet_is_file_field(column->meaning.field))
             append_cell(&reading->model, &reading->merged.cells[column->slot], cell);
     }
 }
@@ -91,10 +91,10 @@ bool fc_sheet_collect_cells(struct fc_sheet_reading *reading, const struct fc_sh
      * them has a column for it. */
     for (size_t at = group->first; at && model->err == FC_OK; at = reading->next_rows[at]) {
         struct fc_sheet_row *row = &reading->rows[reading->row_count++];
-        *row = (struct fc_sheet_row){at, fc_sheet_layout_of(reading, at)->present,
+        *row = (struct fc_sheet_row){at, fc_sheet_layout_of(reading, at)->has_column,
                                      fc_sheet_alloc(model, cells_bytes)};
         for (size_t i = 0; i < reading->slot_count; i++)
-            present[i] = present[i] || row->present[i];
+            present[i] = present[i] || row->has_column[i];
         if (row->cells)
             collect_row(reading, row);
     }
@@ -109,30 +109,31 @@ bool fc_sheet_any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_
     return false;
 }
 
-void fc_sheet_supply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
-                           enum fc_sheet_field_id field, struct fc_sheet_cell *cells)
+void fc_sheet_set_default_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                                enum fc_sheet_field_id field, struct fc_sheet_cell *cells)
 {
     int slot = fc_sheet_slot_of(reading, field);
     const struct fc_sheet_slot temporary = {.field = field,
                                             .heading = cells->column ? cells->column->heading : ""};
-    if (slot < 0 || !reading->merged.present[slot])
-        fc_sheet_patch(reading, node, &temporary, cells);
+    if (slot < 0 || !reading->merged.has_column[slot])
+        fc_sheet_apply_cells(reading, node, &temporary, cells);
     else if (!reading->merged.cells[slot])
         reading->merged.cells[slot] = cells;
 }
 
-void fc_sheet_supply_text(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
-                          enum fc_sheet_field_id field, const struct fc_sheet_column *column,
-                          const char *text)
+void fc_sheet_set_default_text(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                               enum fc_sheet_field_id field, const struct fc_sheet_column *column,
+                               const char *text)
 {
     struct fc_sheet_cell *cell = NULL;
-    append_cell(&reading->model, &cell,
-                (struct fc_sheet_cell){.column = column,
-                                       .row = reading->merged.index,
-                                       .text = fc_sheet_copy(&reading->model, fc_span_str(text)),
-                                       .link = ""});
+    append_cell(
+        &reading->model, &cell,
+        (struct fc_sheet_cell){.column = column,
+                               .row = reading->merged.index,
+                               .text = fc_sheet_copy_text(&reading->model, fc_span_str(text)),
+                               .link = ""});
     if (cell)
-        fc_sheet_supply_cells(reading, node, field, cell);
+        fc_sheet_set_default_cells(reading, node, field, cell);
 }
 
 struct fc_sheet_cell *fc_sheet_take_cells(struct fc_sheet_reading *reading, int slot)

@@ -17,14 +17,14 @@ bool fc_sheet_any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_
  * are applied to `node` at once. If it has a column in which the offer's cells are empty, the
  * default takes their place, and is applied later with the other columns. Otherwise nothing
  * happens. */
-void fc_sheet_supply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
-                           enum fc_sheet_field_id field, struct fc_sheet_cell *cells);
+void fc_sheet_set_default_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                                enum fc_sheet_field_id field, struct fc_sheet_cell *cells);
 
 /* Supplies a default that is given as text. Problems are reported against `column`, which may be
  * NULL. */
-void fc_sheet_supply_text(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
-                          enum fc_sheet_field_id field, const struct fc_sheet_column *column,
-                          const char *text);
+void fc_sheet_set_default_text(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                               enum fc_sheet_field_id field, const struct fc_sheet_column *column,
+                               const char *text);
 
 /* Removes a slot's cells from the rows, and returns them as one list. `slot` may be -1. */
 struct fc_sheet_cell *fc_sheet_take_cells(struct fc_sheet_reading *reading, int slot);

@@ -8,7 +8,7 @@
  * FC_COL_EXIT_MEANS for the terms of data portability.
  *
  * `reading->merged` has the cells of all the offer's rows by slot (a field in one language), and
- * `present[slot]` says whether the sheet has such a column. An empty cell removes a value, but a
+ * `has_column[slot]` says whether the sheet has such a column. An empty cell removes a value, but a
  * missing column leaves it alone. */
 #include "node/formats/sheet/offer_fields.h"
 
@@ -44,7 +44,7 @@ static int kind_named(const char *text)
 static void add_class(struct fc_sheet_model *model, const char *iri)
 {
     fc_sheet_add_statement(model, model->subject, FC_RDF_TYPE,
-                           fc_sheet_link(fc_sheet_node(model, iri, NULL)));
+                           fc_sheet_link_to(fc_sheet_node(model, iri, NULL)));
 }
 
 /* Replaces the classes that state the offer's kind, and keeps any others. */
@@ -126,14 +126,14 @@ static void patch_fileless(struct fc_sheet_reading *reading)
             return;
 
     int format = fc_sheet_slot_of(reading, FC_COL_FORMAT);
-    if (format >= 0 && reading->merged.present[format])
-        fc_sheet_patch(reading, subject, &reading->slots[format],
-                       fc_sheet_take_cells(reading, format));
+    if (format >= 0 && reading->merged.has_column[format])
+        fc_sheet_apply_cells(reading, subject, &reading->slots[format],
+                             fc_sheet_take_cells(reading, format));
 
     struct fc_sheet_cell *urls =
         fc_sheet_take_cells(reading, fc_sheet_slot_of(reading, FC_COL_ACCESS_URL));
     if (urls)
-        fc_sheet_supply_cells(reading, subject, target, urls);
+        fc_sheet_set_default_cells(reading, subject, target, urls);
 }
 
 /* Whether the sheet is an export of release 0.4 or earlier. It then has the token that exports put
@@ -158,7 +158,7 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
     size_t best_score = 0;
     const bool is_price = via == fc_sheet_fields[FC_COL_PRICE].via;
     const int plans = fc_sheet_slot_of(reading, FC_COL_PLANS);
-    const bool has_plans = is_price && plans >= 0 && reading->merged.present[plans];
+    const bool has_plans = is_price && plans >= 0 && reading->merged.has_column[plans];
     const struct fc_sheet_statement *main_plan =
         is_price && !is_legacy_export(reading) ? fc_sheet_main_plan(reading->model.subject) : NULL;
 
@@ -171,7 +171,7 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
         for (size_t i = 0; i < reading->slot_count; i++) {
             const struct fc_sheet_cell *cell = reading->merged.cells[i];
             enum fc_sheet_field_id field = reading->slots[i].field;
-            if (fc_sheet_fields[field].via != via || !reading->merged.present[i])
+            if (fc_sheet_fields[field].via != via || !reading->merged.has_column[i])
                 continue;
             const char *shown = fc_sheet_render_cell(&reading->model, each->node, field, "");
             if (strcmp(cell ? cell->text : "", shown) == 0)
@@ -189,7 +189,8 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
 static void move_provider_name(struct fc_sheet_model *model, const char *predicate,
                                struct fc_sheet_node *provider)
 {
-    const struct fc_sheet_statement *name = fc_sheet_find(model->subject->first, predicate);
+    const struct fc_sheet_statement *name =
+        fc_sheet_find_statement(model->subject->first, predicate);
     if (!name)
         return;
     fc_sheet_add_statement(model, provider, FC_FOAF "name", *name);
@@ -215,8 +216,8 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
     if (via == fc_sheet_fields[FC_COL_PRICE].via)
         fc_sheet_prepare_price(reading, node);
     for (size_t i = 0; i < reading->slot_count; i++)
-        if (fc_sheet_fields[reading->slots[i].field].via == via && reading->merged.present[i] &&
-            fc_sheet_patch(reading, node, &reading->slots[i], reading->merged.cells[i]))
+        if (fc_sheet_fields[reading->slots[i].field].via == via && reading->merged.has_column[i] &&
+            fc_sheet_apply_cells(reading, node, &reading->slots[i], reading->merged.cells[i]))
             changed = true;
 
     if (!changed)
@@ -225,7 +226,7 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
         if (via == fc_sheet_fields[FC_COL_SEAT].via)
             move_provider_name(model, fc_sheet_predicate(model->subject, via), node);
         fc_sheet_add_statement(model, model->subject, fc_sheet_predicate(model->subject, via),
-                               fc_sheet_link(node));
+                               fc_sheet_link_to(node));
     } else if (!node->iri && has_only_types(node)) {
         fc_sheet_remove_statement(model->subject, link);
     }
@@ -241,26 +242,26 @@ static void use_as_themes(struct fc_sheet_reading *reading, struct fc_sheet_cell
     if (last)
         last->next = cells;
     else
-        fc_sheet_supply_cells(reading, reading->model.subject, FC_COL_THEME, cells);
+        fc_sheet_set_default_cells(reading, reading->model.subject, FC_COL_THEME, cells);
 }
 
 /* For an offer that is not a service, warns about cells in the columns that only services have.
- * Returns a copy of `merged.present` without those columns. */
+ * Returns a copy of `merged.has_column` without those columns. */
 static const bool *leave_out_service_cells(struct fc_sheet_reading *reading)
 {
     bool *present = fc_sheet_alloc(&reading->model, reading->slot_count * sizeof *present);
     for (size_t i = 0; present && i < reading->slot_count; i++) {
         const enum fc_sheet_field_id field = reading->slots[i].field;
         struct fc_sheet_cell *cells = reading->merged.cells[i];
-        present[i] = reading->merged.present[i] && !fc_sheet_is_service_field(field);
+        present[i] = reading->merged.has_column[i] && !fc_sheet_is_service_field(field);
         if (cells && field == FC_COL_CATEGORY)
             use_as_themes(reading, cells);
-        else if (cells && !present[i] && !fc_local_is_nothing(cells->text))
+        else if (cells && !present[i] && !fc_local_is_placeholder(cells->text))
             fc_sheet_report(reading, cells, "service_only", true,
                             "this cell is not imported, because only services have this column: "
                             "if the offer is one, set its type to Service");
     }
-    return present ? present : reading->merged.present;
+    return present ? present : reading->merged.has_column;
 }
 
 /* Warns if a changed offer has a price with a unit but no currency, because buyers cannot compare
@@ -298,9 +299,9 @@ static void patch_plans(struct fc_sheet_reading *reading)
     const int slot = fc_sheet_slot_of(reading, FC_COL_PLANS);
     patch_nested(reading, fc_sheet_fields[FC_COL_PRICE].via);
     check_currency(reading);
-    if (slot >= 0 && reading->merged.present[slot])
-        fc_sheet_patch(reading, reading->model.subject, &reading->slots[slot],
-                       reading->merged.cells[slot]);
+    if (slot >= 0 && reading->merged.has_column[slot])
+        fc_sheet_apply_cells(reading, reading->model.subject, &reading->slots[slot],
+                             reading->merged.cells[slot]);
 }
 
 /* The default publisher applies to a new offer. It also keeps an empty cell from removing the
@@ -311,7 +312,7 @@ static bool takes_default_publisher(struct fc_sheet_reading *reading)
     if (reading->is_new)
         return true;
     const int slot = fc_sheet_slot_of(reading, FC_COL_PUBLISHER);
-    const bool has_column = slot >= 0 && reading->merged.present[slot];
+    const bool has_column = slot >= 0 && reading->merged.has_column[slot];
     return model->origin == FC_ORIGIN_SHEET && has_column &&
            fc_sheet_render_cell(model, model->subject, FC_COL_PUBLISHER, "")[0];
 }
@@ -329,18 +330,18 @@ static void patch_subject(struct fc_sheet_reading *reading)
     const char *publisher = reading->options->publisher;
     const bool is_service = fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
     if (!is_service)
-        reading->merged.present = leave_out_service_cells(reading);
+        reading->merged.has_column = leave_out_service_cells(reading);
     if (publisher && publisher[0] && takes_default_publisher(reading))
-        fc_sheet_supply_text(reading, model->subject, FC_COL_PUBLISHER, NULL, publisher);
+        fc_sheet_set_default_text(reading, model->subject, FC_COL_PUBLISHER, NULL, publisher);
 
     for (size_t i = 0; i < reading->slot_count; i++) {
         enum fc_sheet_field_id field = reading->slots[i].field;
         const struct fc_sheet_cell *cells = reading->merged.cells[i];
-        if (!reading->merged.present[i] || !is_plain_field(field))
+        if (!reading->merged.has_column[i] || !is_plain_field(field))
             continue;
         /* The ID is stored only in a new offer, and only if it is not the key itself. */
         if (field != FC_COL_ID || (reading->is_new && cells && !fc_sheet_is_iri(cells->text)))
-            fc_sheet_patch(reading, model->subject, &reading->slots[i], cells);
+            fc_sheet_apply_cells(reading, model->subject, &reading->slots[i], cells);
     }
 
     patch_nested(reading, fc_sheet_fields[FC_COL_CONTACT_NAME].via);

@@ -11,7 +11,7 @@ static const char *parse_number_format(const struct fc_sheet_reading *reading,
 {
     char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
     /* Put a dummy amount in front, so that the format's text can be parsed as a price. */
-    (void)snprintf(text, FC_LOCAL_BYTES, "1 %s", fc_sheet_unit_of(reading, cell));
+    (void)snprintf(text, FC_LOCAL_BYTES, "1 %s", fc_sheet_format_unit_of(reading, cell));
     const char *unit = fc_sheet_split_price(text, amount);
     if (!fc_local_parse_price(amount, false, digits, currency))
         currency[0] = '\0';
@@ -23,7 +23,7 @@ static void warn_of_unclear_format(struct fc_sheet_reading *reading,
                                    const struct fc_sheet_cell *price)
 {
     char text[FC_LOCAL_BYTES], currency[4];
-    const char *shown = fc_sheet_unit_of(reading, price);
+    const char *shown = fc_sheet_format_unit_of(reading, price);
     if (shown[0] && !parse_number_format(reading, price, text, currency)[0] && !currency[0])
         fc_sheet_report(reading, price, "unclear_value", true,
                         "the cell's format shows \"%s\", which names no one currency: add a column "
@@ -42,7 +42,7 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     const struct fc_sheet_cell *currency_cell =
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_CURRENCY);
     char amount[FC_LOCAL_BYTES], text[FC_LOCAL_BYTES], currency[4] = "", cell_currency[4];
-    if (!price || fc_local_is_nothing(price->text))
+    if (!price || fc_local_is_placeholder(price->text))
         return;
 
     /* Copy the price without its unit into `text`: "250 €" for "250 €/month". */
@@ -78,13 +78,13 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
         strcmp(cell_currency, currency) != 0)
         fc_sheet_report(reading, currency_cell, "conflict", false,
                         "the price is in %s: make them equal", currency);
-    fc_sheet_supply_text(reading, node, FC_COL_CURRENCY, price->column, currency);
+    fc_sheet_set_default_text(reading, node, FC_COL_CURRENCY, price->column, currency);
 }
 
 /* Returns the standard form of a unit, written to `out`, or `text` if the unit is unknown. */
 static const char *standard_unit(const char *text, char out[FC_LOCAL_BYTES])
 {
-    return fc_sheet_price_unit(fc_span_str(text), out) ? out : text;
+    return fc_sheet_normalise_unit(fc_span_str(text), out) ? out : text;
 }
 
 /* Takes the price's unit from its text ("250 €/month"), else from the cell's format, else from the
@@ -98,7 +98,7 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
     char amount[FC_LOCAL_BYTES], unit_buffer[FC_LOCAL_BYTES], cell_unit_buffer[FC_LOCAL_BYTES];
     /* There is nothing to do if the price is missing, is a placeholder such as "n/a", or equals the
      * published one. */
-    if (!price || fc_local_is_nothing(price->text) ||
+    if (!price || fc_local_is_placeholder(price->text) ||
         strcmp(price->text, fc_sheet_render_cell(&reading->model, node, FC_COL_PRICE, "")) == 0)
         return;
 
@@ -108,7 +108,7 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
     if (!unit[0] && !unit_cell)
         unit = parse_number_format(reading, price, format, currency);
     if (!unit[0] && !unit_cell && reading->is_new &&
-        fc_sheet_price_unit(fc_span_str(note), unit_buffer))
+        fc_sheet_normalise_unit(fc_span_str(note), unit_buffer))
         unit = note;
     if (!unit[0])
         return;
@@ -117,7 +117,7 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
                             standard_unit(unit, unit_buffer)) != 0)
         fc_sheet_report(reading, unit_cell, "conflict", false,
                         "the price has the unit \"%.40s\": make them equal", unit);
-    fc_sheet_supply_text(reading, node, FC_COL_PRICE_UNIT, price->column, unit);
+    fc_sheet_set_default_text(reading, node, FC_COL_PRICE_UNIT, price->column, unit);
 }
 
 void fc_sheet_prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node)

@@ -80,16 +80,16 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
     return node;
 }
 
-bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
-                    const struct fc_sheet_cell *cell, const char *item,
-                    struct fc_sheet_statement *value)
+bool fc_sheet_parse_item(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
+                         const struct fc_sheet_cell *cell, const char *item,
+                         struct fc_sheet_statement *value)
 {
     struct fc_sheet_model *model = &reading->model;
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
     const char *text = item, *datatype = "";
     char currency[4];
     if (field->type >= FC_VALUE_AGENT) { /* the types that are nodes with a name */
-        *value = fc_sheet_link(read_named_node(reading, field, cell, item));
+        *value = fc_sheet_link_to(read_named_node(reading, field, cell, item));
         return true;
     }
     if (field->type == FC_VALUE_URL || field->type == FC_VALUE_EMAIL) {
@@ -97,20 +97,20 @@ bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
         /* A URL that is the offer's own IRI gets no class, which would become a class of the
          * offer. */
         bool typed = text && strcmp(text, model->subject->iri) != 0;
-        *value = fc_sheet_link(fc_sheet_node(model, text, typed ? field->property.range : NULL));
+        *value = fc_sheet_link_to(fc_sheet_node(model, text, typed ? field->property.range : NULL));
         return text != NULL;
     }
     if (field->type == FC_VALUE_DATE) {
-        text = fc_sheet_read_part(reading, cell, id, cell->text);
+        text = fc_sheet_parse_date_or_number(reading, cell, id, cell->text);
         datatype = text ? fc_local_date_type(text) : "";
     } else if (field->type == FC_VALUE_PRICE && fc_sheet_is_on_request(item)) {
         text = FC_SERVICE_ON_REQUEST;
     } else if (field->type == FC_VALUE_BYTES || field->type == FC_VALUE_PRICE) {
-        text = fc_sheet_read_part(reading, cell, id, cell->text);
+        text = fc_sheet_parse_date_or_number(reading, cell, id, cell->text);
         datatype = field->type == FC_VALUE_BYTES ? FC_XSD "nonNegativeInteger" : FC_XSD "decimal";
     } else if (field->type == FC_VALUE_CURRENCY &&
                fc_local_parse_currency(fc_span_str(item), currency)) {
-        text = fc_sheet_copy(model, fc_span_str(currency));
+        text = fc_sheet_copy_text(model, fc_span_str(currency));
     } else if (field->type == FC_VALUE_CURRENCY) {
         fc_sheet_report(reading, cell, "unknown_value", false,
                         "\"%.40s\" is not a currency: write its code, such as EUR", item);

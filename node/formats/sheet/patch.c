@@ -60,7 +60,7 @@ static bool has_column(const struct fc_sheet_reading *reading, enum fc_sheet_fie
                        const char *language)
 {
     for (size_t i = 0; i < reading->slot_count; i++)
-        if (reading->slots[i].field == field && reading->merged.present[i] &&
+        if (reading->slots[i].field == field && reading->merged.has_column[i] &&
             strcasecmp(reading->slots[i].language, language) == 0)
             return true;
     return false;
@@ -86,8 +86,8 @@ const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
         return slot->language;
 
     const char *predicate = fc_sheet_predicate(node, &field->property);
-    for (struct fc_sheet_statement *each = fc_sheet_find(node->first, predicate); each;
-         each = fc_sheet_find(each->next, predicate)) {
+    for (struct fc_sheet_statement *each = fc_sheet_find_statement(node->first, predicate); each;
+         each = fc_sheet_find_statement(each->next, predicate)) {
         if (!each->language[0])
             return "";
         if (has_column(reading, slot->field, each->language))
@@ -163,7 +163,7 @@ static bool parse_item(const struct patch *patch, const struct fc_sheet_cell *ce
     const struct fc_sheet_item item = {patch->reading, patch->field, cell, text};
     if (fc_sheet_is_service_value(patch->field))
         return fc_sheet_parse_service_value(&item, value);
-    return fc_sheet_parse(patch->reading, patch->field, cell, text, value);
+    return fc_sheet_parse_item(patch->reading, patch->field, cell, text, value);
 }
 
 /* Returns the value that an item stands for, adding it if it is new. Returns NULL on error. */
@@ -237,7 +237,7 @@ static bool handle_placeholder(const struct patch *patch, const char *item)
     const bool is_file_url = type == FC_VALUE_URL && fc_sheet_is_file_field(patch->field);
     if (type == FC_VALUE_PLAIN || type == FC_VALUE_TEXT || is_file_url)
         return false;
-    return fc_local_is_nothing(item) && !keep_matching(patch, item);
+    return fc_local_is_placeholder(item) && !keep_matching(patch, item);
 }
 
 /* Reports a list that has "none" beside another value, and returns whether it did. */
@@ -310,8 +310,8 @@ static void keep_details(const struct patch *patch, const struct value *added)
 {
     for (const struct value *old = patch->values; old && !old->is_new; old = old->next)
         if (!old->is_kept)
-            fc_sheet_keep_details(&patch->reading->model, patch->field, old->statement->node,
-                                  added->statement->node);
+            fc_sheet_copy_hidden_details(&patch->reading->model, patch->field, old->statement->node,
+                                         added->statement->node);
 }
 
 /* Adds the new values, removes the old ones that were not kept, and returns whether anything
@@ -339,8 +339,8 @@ static bool apply_patch(const struct patch *patch)
     return changed;
 }
 
-bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
-                    const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells)
+bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                          const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells)
 {
     struct fc_sheet_model *model = &reading->model;
     struct patch patch = {.reading = reading, .node = node, .field = slot->field};
@@ -349,8 +349,8 @@ bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node
     patch.tail = &patch.values;
     patch.predicate = fc_sheet_predicate(node, &fc_sheet_fields[slot->field].property);
     patch.language = fc_sheet_slot_language(reading, node, slot, cells != NULL);
-    for (struct fc_sheet_statement *each = fc_sheet_find(node->first, patch.predicate); each;
-         each = fc_sheet_find(each->next, patch.predicate)) {
+    for (struct fc_sheet_statement *each = fc_sheet_find_statement(node->first, patch.predicate);
+         each; each = fc_sheet_find_statement(each->next, patch.predicate)) {
         if (!fc_sheet_is_in_language(slot->field, each, patch.language))
             continue;
         const char *shown = fc_sheet_render_value(model, slot->field, each);

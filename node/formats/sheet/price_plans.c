@@ -51,8 +51,8 @@ bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_she
 const char *fc_sheet_read_unit(const struct fc_sheet_item *item)
 {
     char unit[FC_LOCAL_BYTES];
-    if (fc_sheet_price_unit(fc_span_str(item->text), unit))
-        return fc_sheet_copy(&item->reading->model, fc_span_str(unit));
+    if (fc_sheet_normalise_unit(fc_span_str(item->text), unit))
+        return fc_sheet_copy_text(&item->reading->model, fc_span_str(unit));
     fc_sheet_report_unclear(item, "is not a known unit",
                             "prices can be compared per month, year, hour or GB-month");
     return item->text;
@@ -78,7 +78,7 @@ static bool read_charge(const struct fc_sheet_item *item, const char *text, stru
     if (!fc_local_parse_price(amount, false, digits, out->currency))
         (void)fc_local_parse_price(amount, true, digits, out->currency);
     out->amount.datatype = FC_XSD "decimal";
-    out->amount.text = fc_sheet_read_part(item->reading, item->cell, FC_COL_PRICE, text);
+    out->amount.text = fc_sheet_parse_date_or_number(item->reading, item->cell, FC_COL_PRICE, text);
     return out->amount.text != NULL;
 }
 
@@ -88,7 +88,7 @@ static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const str
         fc_sheet_node(model, NULL, fc_sheet_fields[FC_COL_SETUP_FEE].property.range);
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charge->amount);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", FC_SERVICE_ONCE);
-    return fc_sheet_link(node);
+    return fc_sheet_link_to(node);
 }
 
 /* Parses the set-up fee of the main plan. A currency in its text is ignored here, because
@@ -127,7 +127,7 @@ static const char *currency_of(const struct fc_sheet_item *item, const struct ch
     if (!currency[0])
         currency = fc_sheet_property_text(model->main_plan, " priceCurrency ");
     if (currency[0] && (!fee_currency[0] || strcmp(currency, fee_currency) == 0))
-        return fc_sheet_copy(model, fc_span_str(currency));
+        return fc_sheet_copy_text(model, fc_span_str(currency));
     fc_sheet_report(item->reading, item->cell, "unclear_value", false,
                     "the plan \"%.80s\" needs one currency: write it like " EXAMPLE, item->text);
     return NULL;
@@ -140,7 +140,8 @@ static bool read_charges(const struct fc_sheet_item *item, const char *text,
     const char *plus = strstr(text, " + ");
     if (!plus)
         return read_charge(item, text, &charges[0]);
-    const char *first = fc_sheet_copy(&item->reading->model, fc_span(text, (size_t)(plus - text)));
+    const char *first =
+        fc_sheet_copy_text(&item->reading->model, fc_span(text, (size_t)(plus - text)));
     if (!read_charge(item, first, &charges[0]) ||
         !read_charge(item, plus + strlen(" + "), &charges[1]))
         return false;
@@ -180,7 +181,7 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
     const struct fc_sheet_item unit = {item->reading, item->field, item->cell, charges[0].unit};
     const struct fc_span name = fc_span(item->text, (size_t)(colon - item->text));
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name",
-                      fc_sheet_copy(model, fc_ascii_trim(name)));
+                      fc_sheet_copy_text(model, fc_ascii_trim(name)));
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charges[0].amount);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "priceCurrency", currency);
     if (unit.text[0])
@@ -188,6 +189,6 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
     if (charges[1].amount.text)
         fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "priceSpecification",
                                new_fee(model, &charges[1]));
-    *value = fc_sheet_link(node);
+    *value = fc_sheet_link_to(node);
     return true;
 }

@@ -70,7 +70,7 @@ static bool is_filler(struct fc_span word)
 
 /* Writes the standard form of a unit, and returns false if the text is not a known unit. The text
  * is first looked up as a whole, and then word by word. */
-bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
+bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
 {
     const struct fc_code *period = NULL, *full_match = find_term(text);
     struct fc_span quantity = {0};
@@ -126,7 +126,7 @@ const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
          * not a bare number ("10/20") or a sum ("10/month + 5"). */
         const bool has_word =
             text[at] == '/' && rest[strspn(rest, "0123456789/.,- ")] && !strchr(rest, '+');
-        if (is_amount(amount) && (has_word || fc_sheet_price_unit(fc_span_str(rest), unit)))
+        if (is_amount(amount) && (has_word || fc_sheet_normalise_unit(fc_span_str(rest), unit)))
             return rest;
     }
 
@@ -137,5 +137,5 @@ const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
 bool fc_sheet_is_once(const char *text)
 {
     char unit[FC_LOCAL_BYTES];
-    return fc_sheet_price_unit(fc_span_str(text), unit) && strcmp(unit, FC_SERVICE_ONCE) == 0;
+    return fc_sheet_normalise_unit(fc_span_str(text), unit) && strcmp(unit, FC_SERVICE_ONCE) == 0;
 }

@@ -116,7 +116,7 @@ enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *o
         err = fc_sheet_read_offer(reading, &reading->groups[i]);
     }
 
-    fc_sheet_report_warnings(reading);
+    fc_sheet_flush_warnings(reading);
     for (size_t i = 0; i < reading->book.worksheet_count; i++)
         free(reading->layouts[i].columns);
     fc_workbook_finish(&reading->book);

@@ -38,12 +38,12 @@ struct fc_sheet_slot {
 enum { FC_FIRST_CONVENTION = 1, FC_SECOND_CONVENTION = 2 };
 
 struct fc_sheet_column {
-    const char *heading;          /* NULL if it has none */
-    bool used;                    /* the column is imported */
-    bool reported;                /* its missing heading has been reported */
-    enum fc_audience_label label; /* whether the heading is about who may see an offer */
-    uint16_t slot;                /* an index into the reading's `slots` */
-    struct fc_heading meaning;    /* the parsed heading */
+    const char *heading;                   /* NULL if it has none */
+    bool is_imported;                      /* the column is imported */
+    bool reported;                         /* its missing heading has been reported */
+    enum fc_audience_label audience_label; /* whether the heading is about who may see an offer */
+    uint16_t slot;                         /* an index into the reading's `slots` */
+    struct fc_heading meaning;             /* the parsed heading */
     /* A convention's bit is set if some cell is valid only under that convention, as 31/01/2026
      * is. */
     uint8_t evidence;
@@ -54,9 +54,9 @@ struct fc_sheet_column {
 struct fc_sheet_layout {
     struct fc_sheet_column *columns; /* NULL if the worksheet is not imported */
     size_t column_count;
-    size_t heading_row, end_row;      /* the data rows lie strictly between these */
-    const char *language;             /* of the headings */
-    bool present[FC_SHEET_SLOTS_MAX]; /* whether a column fills the slot */
+    size_t heading_row, end_row;         /* the data rows lie strictly between these */
+    const char *language;                /* of the headings */
+    bool has_column[FC_SHEET_SLOTS_MAX]; /* whether a column fills the slot */
 };
 
 /* A non-empty cell. It also serves as the place of a reported problem. */
@@ -75,7 +75,7 @@ struct fc_sheet_cell {
 /* The cells of one row, sorted into slots. */
 struct fc_sheet_row {
     size_t index;
-    const bool *present;          /* by slot: whether the row's worksheet has a column for it */
+    const bool *has_column;       /* by slot: whether the row's worksheet has a column for it */
     struct fc_sheet_cell **cells; /* by slot: a list of cells, or NULL */
 };
 
@@ -97,19 +97,19 @@ struct fc_sheet_reading {
     uint32_t *next_rows;             /* by row: the next one of its offer, or 0 */
     struct fc_spill_text keys;       /* the groups' keys, each NUL-terminated */
     struct fc_buf current, document; /* the offer's published document, and its new one */
-    struct fc_buf warnings;          /* held back until fc_sheet_report_warnings */
+    struct fc_buf warnings;          /* held back until fc_sheet_flush_warnings */
 
     /* The offer being read. */
     struct fc_sheet_model model;
     struct fc_sheet_row *rows;
     struct fc_sheet_row merged; /* the distinct cells of all its rows, except those for files */
     size_t row_count;
-    bool is_new;       /* no document is published under its key */
-    bool withheld;     /* it counts as new because it was blocked and its document deleted */
-    bool failed;       /* an error was reported */
-    bool skipped;      /* its rows are an unedited export, and the entry has changed since */
-    bool silent;       /* the rows are only being tried out: report nothing */
-    uint64_t exported; /* the feed's version when its rows were exported, or 0 if unknown */
+    bool is_new;             /* no document is published under its key */
+    bool withheld;           /* it counts as new because it was blocked and its document deleted */
+    bool failed;             /* an error was reported */
+    bool skipped;            /* its rows are an unedited export, and the entry has changed since */
+    bool silent;             /* the rows are only being tried out: report nothing */
+    uint64_t export_version; /* the feed's version when its rows were exported, or 0 if unknown */
     const char *changes[FC_SHEET_SLOTS_MAX + 1]; /* the headings of the columns that changed it */
     size_t change_count;
 };
@@ -121,7 +121,7 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
     __attribute__((format(printf, 5, 6)));
 
 /* Passes on the warnings about rows, which are held back so that each is given only once. */
-void fc_sheet_report_warnings(struct fc_sheet_reading *reading);
+void fc_sheet_flush_warnings(struct fc_sheet_reading *reading);
 
 static inline struct fc_sheet_layout *fc_sheet_layout_of(struct fc_sheet_reading *reading,
                                                          size_t row)
@@ -137,14 +137,14 @@ static inline struct fc_sheet_cell fc_sheet_place_of_field(struct fc_sheet_readi
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
     struct fc_sheet_cell place = {.row = row, .field = field};
     for (size_t i = 0; i < layout->column_count && !place.column; i++)
-        if (layout->columns[i].used && layout->columns[i].meaning.field == field)
+        if (layout->columns[i].is_imported && layout->columns[i].meaning.field == field)
             place.column = &layout->columns[i];
     return place;
 }
 
 /* Returns the text that the cell's number format shows beside the number, such as "€", or "". */
-static inline const char *fc_sheet_unit_of(const struct fc_sheet_reading *reading,
-                                           const struct fc_sheet_cell *cell)
+static inline const char *fc_sheet_format_unit_of(const struct fc_sheet_reading *reading,
+                                                  const struct fc_sheet_cell *cell)
 {
     return fc_workbook_text(&reading->book, reading->book.units[cell->unit]);
 }
@@ -201,21 +201,22 @@ const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
 
 /* Makes a node's property agree with the cells, keeping the values that they still show. Returns
  * whether that changed it. */
-bool fc_sheet_patch(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
-                    const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);
+bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                          const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);
 
 /* Adds a heading to `changes`, unless it is there already. */
 void fc_sheet_record_change(struct fc_sheet_reading *reading, const char *heading);
 
 /* Converts one item of a cell to an RDF value. Returns false after reporting an error. */
-bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
-                    const struct fc_sheet_cell *cell, const char *item,
-                    struct fc_sheet_statement *value);
+bool fc_sheet_parse_item(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
+                         const struct fc_sheet_cell *cell, const char *item,
+                         struct fc_sheet_statement *value);
 
 /* Parses `text`, which is all or part of the cell, as the date, size or price that `field` holds.
  * Returns its standard form, or NULL after reporting an error. */
-const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
-                               enum fc_sheet_field_id field, const char *text);
+const char *fc_sheet_parse_date_or_number(struct fc_sheet_reading *reading,
+                                          const struct fc_sheet_cell *cell,
+                                          enum fc_sheet_field_id field, const char *text);
 
 /* Returns the text as a valid URL, or NULL if it is not one. */
 const char *fc_sheet_parse_url(struct fc_sheet_model *model, const char *text);

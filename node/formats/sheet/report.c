@@ -166,7 +166,7 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
         deliver(reading, &report, cell);
 }
 
-void fc_sheet_report_warnings(struct fc_sheet_reading *reading)
+void fc_sheet_flush_warnings(struct fc_sheet_reading *reading)
 {
     const struct report *deferred = (const struct report *)(void *)reading->warnings.data;
     for (size_t i = 0; i < reading->warnings.len / sizeof *deferred; i++)
@@ -174,7 +174,8 @@ void fc_sheet_report_warnings(struct fc_sheet_reading *reading)
     fc_buf_finish(&reading->warnings);
 }
 
-char *fc_sheet_place(const struct fc_sheet_problem *problem, char out[FC_SHEET_PLACE_BYTES])
+char *fc_sheet_format_location(const struct fc_sheet_problem *problem,
+                               char out[FC_SHEET_PLACE_BYTES])
 {
     char worksheet[VALUE_BYTES + 16] = "", column[VALUE_BYTES + 32] = "", name[VALUE_BYTES];
     if (problem->worksheet[0])

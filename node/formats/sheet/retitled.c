@@ -66,8 +66,9 @@ void fc_sheet_check_retitled(struct fc_sheet_reading *reading, const struct fc_s
     const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TITLE);
     const char *before = fc_sheet_render_value(model, FC_COL_TITLE, old), *after = NULL;
     /* The rows have already been applied. Look for a related title in the old title's language. */
-    for (struct fc_sheet_statement *each = fc_sheet_find(model->subject->first, old->predicate);
-         each; each = fc_sheet_find(each->next, old->predicate)) {
+    for (struct fc_sheet_statement *each =
+             fc_sheet_find_statement(model->subject->first, old->predicate);
+         each; each = fc_sheet_find_statement(each->next, old->predicate)) {
         if (strcasecmp(each->language, old->language) != 0)
             continue;
         after = fc_sheet_render_value(model, FC_COL_TITLE, each);

@@ -115,7 +115,7 @@ static enum token_status find_token(struct fc_sheet_reading *reading,
         if ((intact || is_truncated) && strncmp(cell->text, prefix, PREFIX_CHARS) != 0)
             status = is_same_participant ? TOKEN_OF_ANOTHER_KEY : TOKEN_NONE;
         if (intact && is_same_participant)
-            reading->exported = version;
+            reading->export_version = version;
         if (status > best)
             best = status;
     }
@@ -147,7 +147,8 @@ static void report_conflict(struct fc_sheet_reading *reading, const struct compa
             fc_sheet_column_text(&reading->model, locale, comparison->current_texts, column)};
     for (size_t i = 0; i < layout->column_count && column != FC_SHEET_FILES_COLUMN; i++) {
         const struct fc_sheet_column *each = &layout->columns[i];
-        if (each->used && fc_sheet_column_number(each->meaning.field, each->meaning.tag) == column)
+        if (each->is_imported &&
+            fc_sheet_column_number(each->meaning.field, each->meaning.tag) == column)
             place.column = each;
     }
 

@@ -50,7 +50,7 @@ void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause
 
 /* Writes a unit's standard form: "month" for "pro Monat", or "GB-month" for "€/GB/mois". Returns
  * false if a word is unknown. */
-bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES]);
+bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES]);
 
 /* Writes the part of "250 €/month" before its unit, and returns the unit; "" if there is none. */
 const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES]);
@@ -147,7 +147,7 @@ bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
                                   struct fc_sheet_statement *value);
 
 /* If `added` is an edit of `old`, gives it the statements of `old` that no cell shows. */
-void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
-                           const struct fc_sheet_node *old, struct fc_sheet_node *added);
+void fc_sheet_copy_hidden_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                                  const struct fc_sheet_node *old, struct fc_sheet_node *added);
 
 #endif

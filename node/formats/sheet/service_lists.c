@@ -66,7 +66,7 @@ const char *fc_sheet_find_country(struct fc_span text)
         const struct fc_span rest = fc_span_from(text, (size_t)(word - text.data) + strlen(" and"));
         (void)snprintf(name, sizeof name, "%.*s &%.*s", (int)(word - text.data), text.data,
                        (int)rest.len, rest.data);
-        code = fc_country_named(fc_span_str(name));
+        code = fc_country_find_by_name(fc_span_str(name));
     }
     if (code)
         return code;

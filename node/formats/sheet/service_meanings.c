@@ -30,7 +30,7 @@ bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *i
     if (means_none(item) && type != FC_VALUE_COUNTRY)
         return true;
     /* A placeholder such as "n/a" is empty. So is the status "active", which is not stored. */
-    return fc_local_is_nothing(item) ||
+    return fc_local_is_placeholder(item) ||
            (type == FC_VALUE_STATUS && fc_service_word_is(fc_span_str(item), "active"));
 }
 
@@ -73,7 +73,7 @@ const char *fc_sheet_service_value_to_local(struct fc_sheet_model *model,
 {
     const char *meaning = meaning_of(field, item);
     if (meaning)
-        return fc_sheet_copy(model, fc_service_word(locale->language, meaning));
+        return fc_sheet_copy_text(model, fc_service_word(locale->language, meaning));
     /* An item of two letters is a country code. Anything else was kept as it was typed. */
     if (fc_sheet_fields[field].type == FC_VALUE_COUNTRY && strlen(item) == 2)
         return locale->name(locale->language, "countries", item);
@@ -88,7 +88,7 @@ const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
     /* An English export shows a status or "none" as the meaning itself, but a rule as a phrase: "no
      * resale" for the meaning "sell". */
     if (meaning && type == FC_VALUE_RULE)
-        return fc_sheet_copy(model, fc_service_word("en", meaning));
+        return fc_sheet_copy_text(model, fc_service_word("en", meaning));
     if (meaning)
         return meaning;
     const char *country =

@@ -156,7 +156,7 @@ static const char *render_rule(struct fc_sheet_model *model, const struct fc_she
         const struct fc_service_rule *rule = fc_service_rule_at(i);
         if (strcmp(fc_iri_local(link->predicate), rule->kind) == 0 &&
             strcmp(fc_iri_local(action->node->iri), rule->action) == 0)
-            return fc_sheet_copy(model, fc_service_word("en", rule->action));
+            return fc_sheet_copy_text(model, fc_service_word("en", rule->action));
     }
     return "";
 }

@@ -36,10 +36,11 @@ static bool parse_rule(const struct fc_sheet_item *item, struct fc_sheet_stateme
     struct fc_sheet_node *rule_node = fc_sheet_node(model, NULL, NULL);
     fc_sheet_add_statement(
         model, rule_node, FC_SERVICE_ODRL "action",
-        fc_sheet_link(fc_sheet_node(model, odrl_iri(model, rule->action), NULL)));
-    *value = fc_sheet_link(fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range));
+        fc_sheet_link_to(fc_sheet_node(model, odrl_iri(model, rule->action), NULL)));
+    *value =
+        fc_sheet_link_to(fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range));
     fc_sheet_add_statement(model, value->node, odrl_iri(model, rule->kind),
-                           fc_sheet_link(rule_node));
+                           fc_sheet_link_to(rule_node));
     return true;
 }
 
@@ -50,7 +51,7 @@ static struct fc_sheet_statement read_link(const struct fc_sheet_item *item)
     if (!url && item->cell->link[0])
         url = fc_sheet_parse_url(model, item->cell->link);
     if (url)
-        return fc_sheet_link(fc_sheet_node(model, url, NULL));
+        return fc_sheet_link_to(fc_sheet_node(model, url, NULL));
     fc_sheet_report_unclear(item, "is not a URL", "write a link like https://example.org/terms");
     return fc_sheet_literal(item->text, "", "");
 }
@@ -105,8 +106,8 @@ bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
 
 /* Editing an item in a cell replaces its node. If `added` is such a replacement for `old`, this
  * copies to it the statements that the cell does not show, so that they are not lost. */
-void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
-                           const struct fc_sheet_node *old, struct fc_sheet_node *added)
+void fc_sheet_copy_hidden_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                                  const struct fc_sheet_node *old, struct fc_sheet_node *added)
 {
     static const char company[] = " name legalName " FC_SHEET_COUNTRY_NAMES FC_SHEET_ADDRESS_NAMES;
     /* The predicates that each field's cells show, and that an edit therefore replaces. */

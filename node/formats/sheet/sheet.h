@@ -42,7 +42,7 @@ enum { FC_SHEET_BASE_BYTES = 64 };
 
 /* Writes the usual `base` for a participant, so that an upload and `fedcat import` give the same
  * keys. Returns `out`. */
-char *fc_sheet_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES]);
+char *fc_sheet_key_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES]);
 
 enum fc_sheet_change {
     FC_SHEET_ADDED,
@@ -72,16 +72,17 @@ struct fc_sheet_sink {
      * that is NULL. Returns FC_E_MISSING if there is none. Returns FC_E_WITHHELD if the entry was
      * blocked and its document deleted; the offer then counts as new. If this callback is NULL, all
      * offers are new. */
-    enum fc_err (*current)(void *ctx, const char *key, struct fc_buf *document);
+    enum fc_err (*get_published)(void *ctx, const char *key, struct fc_buf *document);
     /* Called once per offer, in the order of their first rows. */
     enum fc_err (*offer)(void *ctx, const struct fc_sheet_offer *offer);
     void (*problem)(void *ctx, const struct fc_sheet_problem *problem);
     /* Calls `each` with every published entry whose key starts with `prefix`. This lets an offer
      * keep its key when its ID was reformatted, or when it has none and its title is edited.
      * Returns FC_E_BOUND if there are too many and some were left out. May be NULL. */
-    enum fc_err (*entries)(void *ctx, const char *prefix,
-                           enum fc_err (*each)(void *arg, const char *key, struct fc_span document),
-                           void *arg);
+    enum fc_err (*list_published)(void *ctx, const char *prefix,
+                                  enum fc_err (*each)(void *arg, const char *key,
+                                                      struct fc_span document),
+                                  void *arg);
     /* Whether publishing under the key would make a restricted offer public. May be NULL. */
     bool (*would_expose)(void *ctx, const char *key);
 };
@@ -90,7 +91,8 @@ enum { FC_SHEET_PLACE_BYTES = 320 };
 
 /* Writes a problem's place, such as "row 4, column B (Title)", with its worksheet. Writes "" if it
  * concerns the whole file. Returns `out`. */
-char *fc_sheet_place(const struct fc_sheet_problem *problem, char out[FC_SHEET_PLACE_BYTES]);
+char *fc_sheet_format_location(const struct fc_sheet_problem *problem,
+                               char out[FC_SHEET_PLACE_BYTES]);
 
 /* Makes text safe for one line of a terminal, in place. Returns `text`. */
 const char *fc_sheet_printable(char *text);
@@ -105,7 +107,7 @@ FC_MUST_USE enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_shee
                                       const struct fc_sheet_sink *sink);
 
 /* Whether a document was created from a row, so that a sheet without that row may delete it. */
-bool fc_sheet_is_origin_of(struct fc_span document);
+bool fc_sheet_created_document(struct fc_span document);
 
 /* Writes the member "differences": the columns in which two versions of an entry differ. Fails only
  * with FC_E_NOMEM. */

@@ -63,7 +63,7 @@ const char *fc_sheet_listed_iri(struct fc_sheet_model *model, const struct fc_sh
         return NULL;
     /* "DE" and "BRA" are country codes, but "Bra" is a town and "DE-BY" a region. */
     bool is_code = text.len == 2 || (text.len == 3 && fc_ascii_upper(text.data[2]));
-    const char *country = is_code ? fc_country_find(text) : fc_country_named(text);
+    const char *country = is_code ? fc_country_find(text) : fc_country_find_by_name(text);
     const char *alpha3 = country ? fc_country_alpha3(country) : NULL;
     return alpha3 ? fc_sheet_make_iri(model, FC_SHEET_COUNTRIES, alpha3) : NULL;
 }
@@ -76,7 +76,7 @@ static const char *with_decimal_mark(struct fc_sheet_model *model, const char *i
         return item;
     (void)snprintf(text, sizeof text, "%s", item);
     text[strcspn(text, ".,")] = mark;
-    return fc_sheet_copy(model, fc_span_str(text));
+    return fc_sheet_copy_text(model, fc_span_str(text));
 }
 
 /* Translates one item from any language back into the form that an English export has. Returns
@@ -130,7 +130,7 @@ static const char *translate_item(struct fc_sheet_model *model,
         const char *first = code_names[i].names + 1;
         if (strcmp(code_names[i].code, code->code) == 0 &&
             strcmp(code_names[i].language, language) == 0)
-            return fc_sheet_copy(model, fc_span(first, strcspn(first, "|")));
+            return fc_sheet_copy_text(model, fc_span(first, strcspn(first, "|")));
     }
     return NULL;
 }

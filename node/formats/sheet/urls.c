@@ -45,7 +45,7 @@ const char *fc_sheet_parse_email(struct fc_sheet_model *model, const char *text)
     char address[FC_CONTACT_BYTES];
     const char *bracket = strchr(text, '<');
     if (bracket && text[strlen(text) - 1] == '>')
-        text = fc_sheet_copy(model, fc_span(bracket + 1, strlen(bracket) - 2));
+        text = fc_sheet_copy_text(model, fc_span(bracket + 1, strlen(bracket) - 2));
     if (strchr(text, ' ') || !fc_contact_email(text, address))
         return NULL;
     return fc_sheet_make_iri(model, "mailto:", address);

@@ -46,9 +46,9 @@ static enum fc_err find_document(const struct fc_credential_resolver *resolver, 
     return FC_OK;
 }
 
-void fc_signer_certificates(const struct fc_credential_resolver *resolver,
-                            const struct fc_certificates *certificates,
-                            const struct fc_did_key *key, struct fc_credential *credential)
+void fc_signer_verify_certificates(const struct fc_credential_resolver *resolver,
+                                   const struct fc_certificates *certificates,
+                                   const struct fc_did_key *key, struct fc_credential *credential)
 {
     fc_certificates_verify(certificates, key->key, resolver ? resolver->roots : NULL,
                            resolver ? resolver->now_ms : 0, &credential->chain);
@@ -86,7 +86,7 @@ enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
     if (err != FC_OK)
         set_key_verdict(credential, err, signer);
     else
-        fc_signer_certificates(resolver, &key->certificates, key, credential);
+        fc_signer_verify_certificates(resolver, &key->certificates, key, credential);
     return FC_OK;
 }
 

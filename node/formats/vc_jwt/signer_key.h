@@ -27,9 +27,9 @@ FC_MUST_USE enum fc_err fc_signer_key(const struct fc_credential_resolver *resol
 /* Verifies that `certificates` are a chain for `key`, and stores the result in `credential->chain`.
  * This replaces any earlier result, so a chain attached to the signature can override the key's
  * own. */
-void fc_signer_certificates(const struct fc_credential_resolver *resolver,
-                            const struct fc_certificates *certificates,
-                            const struct fc_did_key *key, struct fc_credential *credential);
+void fc_signer_verify_certificates(const struct fc_credential_resolver *resolver,
+                                   const struct fc_certificates *certificates,
+                                   const struct fc_did_key *key, struct fc_credential *credential);
 
 /* Verifies a signature over these bytes and sets the credential's verdict. `credential->algorithm`
  * must name the algorithm. May return FC_E_NOMEM. */

@@ -202,7 +202,7 @@ static void verify_certificates(const struct fc_credential_resolver *resolver,
                                 const struct fc_did_key *key, struct fc_credential *credential)
 {
     if (certificates->count > 0 || certificates->unreadable)
-        fc_signer_certificates(resolver, certificates, key, credential);
+        fc_signer_verify_certificates(resolver, certificates, key, credential);
     else
         memcpy(credential->chain.address, certificates->address, sizeof credential->chain.address);
 }

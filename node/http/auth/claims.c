@@ -36,7 +36,7 @@ static bool has_value(const struct fc_json_view *claim, const char *wanted)
 
 static bool text_is(const struct fc_json_view *claims, const char *name, const char *wanted)
 {
-    return fc_span_eq(fc_jws_text(claims, name), fc_span_str(wanted));
+    return fc_span_eq(fc_jws_string_member(claims, name), fc_span_str(wanted));
 }
 
 static bool read_time(const struct fc_json_view *claims, const char *name, double *seconds)
@@ -48,15 +48,16 @@ static bool read_time(const struct fc_json_view *claims, const char *name, doubl
     return is_number;
 }
 
-const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc_json_view *claims,
-                            const char *nonce, uint64_t now_ms)
+const char *fc_claims_rejection_reason(const struct fc_config_oidc *config,
+                                       const struct fc_json_view *claims, const char *nonce,
+                                       uint64_t now_ms)
 {
     const struct fc_json_view *audience = fc_json_view_get(claims, "aud");
     /* A `nonce` is given only for an ID token, which is addressed to the node's client id. A bearer
      * token is addressed to the configured audience, if there is one. */
     const char *expected_audience =
         !nonce && config->audience ? config->audience : config->client_id;
-    struct fc_span subject = fc_jws_text(claims, "sub");
+    struct fc_span subject = fc_jws_string_member(claims, "sub");
     double now_s = (double)now_ms / 1000, time_s = 0;
 
     if (!text_is(claims, "iss", config->issuer))
@@ -102,7 +103,7 @@ static bool names_own_client(const struct fc_config_oidc *config, const struct f
 bool fc_claims_are_id_token(const struct fc_config_oidc *config, const struct fc_json_view *header,
                             const struct fc_json_view *claims)
 {
-    const struct fc_span type = fc_jws_text(header, "typ");
+    const struct fc_span type = fc_jws_string_member(header, "typ");
     if (text_is(claims, "typ", "ID") || text_is(claims, "token_use", "id"))
         return true;
     if (fc_ascii_eq(type, "at+jwt") || fc_ascii_eq(type, "application/at+jwt") ||
@@ -120,13 +121,14 @@ bool fc_claims_match_sign_in(const struct fc_config_oidc *config, const struct f
                              struct fc_span subject)
 {
     return text_is(claims, "iss", config->issuer) &&
-           fc_span_eq(fc_jws_text(claims, "sub"), subject) && names_own_client(config, claims);
+           fc_span_eq(fc_jws_string_member(claims, "sub"), subject) &&
+           names_own_client(config, claims);
 }
 
-void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,
-                        struct fc_caller *caller)
+void fc_claims_init_caller(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                           struct fc_caller *caller)
 {
-    struct fc_span subject = fc_jws_text(claims, "sub");
+    struct fc_span subject = fc_jws_string_member(claims, "sub");
     /* The issuer is hashed with its NUL, which separates it from the subject. */
     struct fc_span terminated_issuer = fc_span(config->issuer, strlen(config->issuer) + 1);
     *caller = (struct fc_caller){.method = FC_CALLER_OIDC, .may_apply = true};
@@ -154,7 +156,7 @@ static const struct fc_json_view *find_claim(const struct fc_json_view *object, 
 static struct fc_span verified_email(const struct fc_json_view *claims)
 {
     return has_value(fc_json_view_get(claims, "email_verified"), "true")
-               ? fc_jws_text(claims, "email")
+               ? fc_jws_string_member(claims, "email")
                : fc_span_str("");
 }
 
@@ -187,7 +189,7 @@ static bool role_matches(const struct fc_config_role *role, const struct fc_json
         return email_matches(verified_email(claims), role->value);
     bool is_scope = strcmp(role->claim, "scope") == 0 || strcmp(role->claim, "scp") == 0;
     return has_value(find_claim(claims, role->claim), role->value) ||
-           (is_scope && has_word(fc_jws_text(claims, role->claim), role->value));
+           (is_scope && has_word(fc_jws_string_member(claims, role->claim), role->value));
 }
 
 /* Lets the caller publish for each participant whose id the claim lists in hexadecimal. */
@@ -208,8 +210,8 @@ static enum fc_err add_listed_participants(const struct fc_json_view *claim,
 static void set_name_and_email(const struct fc_json_view *claims, struct fc_caller *caller)
 {
     const struct fc_span email = verified_email(claims);
-    const struct fc_span names[] = {fc_jws_text(claims, "name"),
-                                    fc_jws_text(claims, "preferred_username"), email};
+    const struct fc_span names[] = {fc_jws_string_member(claims, "name"),
+                                    fc_jws_string_member(claims, "preferred_username"), email};
     if (email.len > 0 && email.len < FC_CALLER_TEXT_BYTES)
         fc_caller_set_text(caller->email, email);
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
@@ -244,7 +246,7 @@ enum fc_err fc_claims_apply(const struct fc_config_oidc *config, const struct fc
     return err;
 }
 
-bool fc_claims_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims)
+bool fc_claims_are_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims)
 {
     for (uint32_t i = 0; i < config->role_count; i++)
         if (!find_claim(claims, config->roles[i].claim))

@@ -9,8 +9,9 @@
 
 /* Returns NULL if the claims are valid now, and otherwise a static phrase that says why not.
  * `nonce` is the one expected in an ID token, or NULL for a bearer token. */
-const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc_json_view *claims,
-                            const char *nonce, uint64_t now_ms);
+const char *fc_claims_rejection_reason(const struct fc_config_oidc *config,
+                                       const struct fc_json_view *claims, const char *nonce,
+                                       uint64_t now_ms);
 
 /* Whether a JWT is clearly an ID token, which must not be accepted as a bearer token: it only tells
  * a client who signed in, and clients protect it less carefully than an access token. */
@@ -24,8 +25,8 @@ bool fc_claims_match_sign_in(const struct fc_config_oidc *config, const struct f
 
 /* Initialises `caller` as the user whom the claims name, without roles. The claims must have been
  * checked. */
-void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,
-                        struct fc_caller *caller);
+void fc_claims_init_caller(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                           struct fc_caller *caller);
 
 /* Adds the name, e-mail address and roles of a token or a UserInfo response to `caller`. Returns
  * FC_E_BOUND if they name too many participants. */
@@ -34,7 +35,7 @@ FC_MUST_USE enum fc_err fc_claims_apply(const struct fc_config_oidc *config,
                                         struct fc_caller *caller);
 
 /* Whether the name, the e-mail address and every claim that the configuration uses are there. */
-bool fc_claims_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims);
+bool fc_claims_are_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims);
 
 /* What the provider said at one sign-in: in the ID token, the access token and UserInfo. */
 struct fc_claim_sets {

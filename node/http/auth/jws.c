@@ -7,7 +7,7 @@
 #include "store/util/json/base64.h"
 #include "store/util/json/view_load.h"
 
-struct fc_span fc_jws_text(const struct fc_json_view *object, const char *name)
+struct fc_span fc_jws_string_member(const struct fc_json_view *object, const char *name)
 {
     const struct fc_json_view *value = object ? fc_json_view_get(object, name) : NULL;
     return value && value->kind == FC_JSON_TEXT ? value->text : fc_span_str("");
@@ -15,7 +15,7 @@ struct fc_span fc_jws_text(const struct fc_json_view *object, const char *name)
 
 static struct fc_hash hash_key_id(const struct fc_json_view *object)
 {
-    return fc_hash("fedcat.kid.1", fc_jws_text(object, "kid"));
+    return fc_hash("fedcat.kid.1", fc_jws_string_member(object, "kid"));
 }
 
 /* Adds a key to the set. An unusable key is skipped without an error. */
@@ -85,7 +85,7 @@ static enum fc_err read_object(struct fc_jws *jws, size_t part, const struct fc_
 static bool has_known_type(const struct fc_json_view *header)
 {
     static const char *const types[] = {"", "jwt", "at+jwt", "application/at+jwt", NULL};
-    return fc_ascii_is_one_of(fc_jws_text(header, "typ"), types);
+    return fc_ascii_is_one_of(fc_jws_string_member(header, "typ"), types);
 }
 
 enum fc_err fc_jws_parse(struct fc_span text, struct fc_jws *jws)
@@ -102,7 +102,7 @@ enum fc_err fc_jws_parse(struct fc_span text, struct fc_jws *jws)
 
     /* An unsupported algorithm, or a name that is too long to copy, makes jws->alg 0. The header
      * "crit" lists extensions that a verifier must understand, and this one supports none. */
-    struct fc_span alg = fc_jws_text(jws->header, "alg");
+    struct fc_span alg = fc_jws_string_member(jws->header, "alg");
     if (alg.len < sizeof alg_name)
         memcpy(alg_name, alg.data, alg.len);
     jws->alg = fc_jose_alg(alg_name);
@@ -121,7 +121,7 @@ void fc_jws_finish(struct fc_jws *jws)
 enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set)
 {
     const struct fc_hash id = hash_key_id(jws->header);
-    bool has_key_id = fc_jws_text(jws->header, "kid").len > 0;
+    bool has_key_id = fc_jws_string_member(jws->header, "kid").len > 0;
     for (size_t i = 0; i < set->count; i++) {
         const struct fc_did_key *key = &set->keys[i].key;
         /* A token that names its key is tried only with that key, and any other token with all

@@ -42,6 +42,6 @@ FC_MUST_USE enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_
 
 /* Returns the member `name` of a JSON object. The result is empty if the member is absent or not a
  * string, or if `object` is NULL. */
-struct fc_span fc_jws_text(const struct fc_json_view *object, const char *name);
+struct fc_span fc_jws_string_member(const struct fc_json_view *object, const char *name);
 
 #endif

@@ -154,8 +154,8 @@ static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_requ
         return FC_OK;
     /* fc_caller_set_text replaces control characters, which makes the provider's text safe to
      * log. */
-    fc_caller_set_text(cause.text,
-                       is_json ? fc_jws_text(response->json, "error") : fc_span_str("no JSON"));
+    fc_caller_set_text(cause.text, is_json ? fc_jws_string_member(response->json, "error")
+                                           : fc_span_str("no JSON"));
     (void)snprintf(error, FC_OIDC_ERROR_BYTES, "%.140s: status %u, %.100s", request->url, status,
                    cause.text);
     return FC_E_IO;
@@ -166,7 +166,7 @@ static enum fc_err request_json(struct fc_oidc *oidc, const struct fc_fetch_requ
 static bool read_endpoint(const struct fc_json_view *metadata, const char *name,
                           char url[FC_FETCH_URL_BYTES])
 {
-    struct fc_span text = fc_jws_text(metadata, name);
+    struct fc_span text = fc_jws_string_member(metadata, name);
     url[0] = 0;
     if (text.len >= FC_FETCH_URL_BYTES)
         return false;
@@ -204,8 +204,9 @@ static enum fc_err discover(struct fc_oidc *oidc, struct endpoints *out,
     enum fc_err err = request_json(oidc, &(struct fc_fetch_request){.url = url}, &response, error);
 
     const struct fc_json_view *metadata = response.json;
-    if (err == FC_OK && !fc_span_eq(fc_jws_text(metadata, "issuer"), fc_span_str(issuer))) {
-        fc_caller_set_text(announced_issuer, fc_jws_text(metadata, "issuer"));
+    if (err == FC_OK &&
+        !fc_span_eq(fc_jws_string_member(metadata, "issuer"), fc_span_str(issuer))) {
+        fc_caller_set_text(announced_issuer, fc_jws_string_member(metadata, "issuer"));
         (void)snprintf(error, FC_OIDC_ERROR_BYTES,
                        "the provider calls itself \"%s\"; http.sign_in.oidc.issuer must be exactly "
                        "that",
@@ -331,8 +332,9 @@ enum fc_err fc_oidc_check_bearer(struct fc_oidc *oidc, struct fc_span jwt, struc
 {
     struct fc_jws jws;
     enum fc_err err = fc_jws_parse(jwt, &jws);
-    *reason = err == FC_OK ? fc_claims_check(oidc->config, jws.claims, NULL, fc_clock_wall_ms())
-                           : "it is not a signed access token";
+    *reason = err == FC_OK
+                  ? fc_claims_rejection_reason(oidc->config, jws.claims, NULL, fc_clock_wall_ms())
+                  : "it is not a signed access token";
     if (!*reason && fc_claims_are_id_token(oidc->config, jws.header, jws.claims))
         *reason = "it is an ID token; send the access token instead (with Dex, one for a separate "
                   "audience)";
@@ -344,7 +346,7 @@ enum fc_err fc_oidc_check_bearer(struct fc_oidc *oidc, struct fc_span jwt, struc
     if (err == FC_E_SIGNATURE)
         *reason = "no key of the identity provider signed it";
     if (!*reason && err == FC_OK) {
-        fc_claims_identify(oidc->config, jws.claims, caller);
+        fc_claims_init_caller(oidc->config, jws.claims, caller);
         if (fc_claims_apply(oidc->config, jws.claims, caller) != FC_OK)
             *reason = "it names too many participants";
     }
@@ -430,7 +432,7 @@ static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, con
 {
     const char *reason = "it is missing, or not signed with RSA, ECDSA or Ed25519";
     if (fc_jws_parse(text, jws) == FC_OK)
-        reason = fc_claims_check(oidc->config, jws->claims, nonce, fc_clock_wall_ms());
+        reason = fc_claims_rejection_reason(oidc->config, jws->claims, nonce, fc_clock_wall_ms());
     if (!reason && verify_signature(oidc, jws) != FC_OK) {
         refresh(oidc, 0);
         if (verify_signature(oidc, jws) != FC_OK)
@@ -454,7 +456,7 @@ static bool fetch_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span
     /* A line break in the token would inject further headers into the request. */
     const bool has_info = !header.failed && !strpbrk(request.authorization, "\r\n") &&
                           request_json(oidc, &request, info, error) == FC_OK &&
-                          fc_span_eq(fc_jws_text(info->json, "sub"), subject);
+                          fc_span_eq(fc_jws_string_member(info->json, "sub"), subject);
     if (!has_info)
         fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: UserInfo was ignored: %s", error);
     fc_buf_finish(&header);
@@ -479,8 +481,8 @@ static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpo
                              const struct fc_json_view *id_claims, struct fc_span access_token,
                              struct fc_caller *caller)
 {
-    const struct fc_span subject = fc_jws_text(id_claims, "sub");
-    const bool is_complete = fc_claims_complete(oidc->config, id_claims);
+    const struct fc_span subject = fc_jws_string_member(id_claims, "sub");
+    const bool is_complete = fc_claims_are_complete(oidc->config, id_claims);
     struct fc_claim_sets sets = {.count = 0};
     struct fc_jws access = {0};
     struct response info = {0};
@@ -521,11 +523,12 @@ enum fc_err fc_oidc_redeem_code(struct fc_oidc *oidc, const struct fc_oidc_login
     if (get_endpoints(oidc, &endpoints))
         err = exchange_code(oidc, &endpoints, login, code, &tokens, error);
     if (err == FC_OK)
-        err = check_id_token(oidc, fc_jws_text(tokens.json, "id_token"), login->nonce, &jws, error);
+        err = check_id_token(oidc, fc_jws_string_member(tokens.json, "id_token"), login->nonce,
+                             &jws, error);
     if (err == FC_OK) {
-        fc_claims_identify(oidc->config, jws.claims, caller);
-        err = add_roles(oidc, &endpoints, jws.claims, fc_jws_text(tokens.json, "access_token"),
-                        caller);
+        fc_claims_init_caller(oidc->config, jws.claims, caller);
+        err = add_roles(oidc, &endpoints, jws.claims,
+                        fc_jws_string_member(tokens.json, "access_token"), caller);
     }
     if (err == FC_E_BOUND)
         (void)snprintf(error, FC_OIDC_ERROR_BYTES, "the claims name more than %d participants",

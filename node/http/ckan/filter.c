@@ -17,7 +17,7 @@ static enum fc_err add_any_of_clause(struct fc_query *query, enum fc_query_field
     return err;
 }
 
-enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs)
+enum fc_err fc_ckan_find_all_packages(struct fc_replica *replica, struct fc_docs **docs)
 {
     static const char *const kinds[] = {"dataset", "data service", "service", "resource", NULL};
     static const char *const states[] = {"active", "deprecated", NULL};
@@ -45,8 +45,8 @@ enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request, const struct f
 {
     struct fc_query_result *result = NULL;
     struct fc_docs *found = NULL;
-    enum fc_err err =
-        fc_query_run_within(request->replica, query, docs, &request->slice, &found, &result);
+    enum fc_err err = fc_query_run_within(request->replica, query, docs, &request->phrase_budget,
+                                          &found, &result);
     /* The search also tries the text of CKAN's parameter "q" as a complete title. If too many
      * titles would have to be compared, it gives up and sets `at_most`, which means that `found`
      * may contain false matches. Such a result is refused. */
@@ -394,8 +394,8 @@ static enum fc_err keep_node(struct fc_ckan_request *request, const struct fc_so
     return err;
 }
 
-enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *parameter, const char *text,
-                           struct fc_docs *docs)
+enum fc_err fc_ckan_filter_solr(struct fc_ckan_request *request, const char *parameter,
+                                const char *text, struct fc_docs *docs)
 {
     struct fc_solr *solr = malloc(sizeof *solr);
     enum fc_err err = solr ? FC_OK : FC_E_NOMEM;
@@ -404,7 +404,7 @@ enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *paramete
                              solr->error);
     }
     if (err == FC_OK)
-        request->term_count += solr->terms;
+        request->term_count += solr->term_count;
     if (err == FC_OK && request->term_count > FC_SOLR_TERMS_MAX) {
         err = fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL,
                              "All filters together may have at most %d terms.", FC_SOLR_TERMS_MAX);

@@ -7,7 +7,8 @@
 
 /* Finds the entries that are packages: public offers that are neither ended nor revoked. The caller
  * destroys `*docs`. */
-FC_MUST_USE enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_docs **docs);
+FC_MUST_USE enum fc_err fc_ckan_find_all_packages(struct fc_replica *replica,
+                                                  struct fc_docs **docs);
 
 /* Narrows `docs` to the matches of `text`, a query in Solr's syntax. `parameter` is the name of the
  * request parameter that `text` came from, for error messages.
@@ -15,8 +16,8 @@ FC_MUST_USE enum fc_err fc_ckan_packages(struct fc_replica *replica, struct fc_d
  * Checking a quoted phrase means reading documents, and the request has a budget for how much is
  * read at a time. This function and the next two return FC_E_AGAIN when that budget is used up. The
  * action must then be run again. */
-FC_MUST_USE enum fc_err fc_ckan_filter(struct fc_ckan_request *request, const char *parameter,
-                                       const char *text, struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_ckan_filter_solr(struct fc_ckan_request *request, const char *parameter,
+                                            const char *text, struct fc_docs *docs);
 
 /* Narrows `docs` to the matches of a fedcat query. */
 FC_MUST_USE enum fc_err fc_ckan_filter_query(struct fc_ckan_request *request,

@@ -32,7 +32,7 @@ struct fc_ckan_request {
     unsigned term_count;  /* Solr terms in the filters so far */
     /* Limits how many bytes of documents may be read in this time slice to check quoted phrases.
      * Only package_search sets it. */
-    struct fc_phrase_slice slice;
+    struct fc_phrase_slice phrase_budget;
 
     /* The state of a package_list with more than FC_CKAN_ROWS_MAX results. Its ids are collected
      * over several time slices, and then written on a job thread. */
@@ -42,11 +42,11 @@ struct fc_ckan_request {
     uint32_t next_doc;
     /* Identifies the build of the search index that `next_doc` refers to. A rebuilt index has
      * another epoch and other numbers. */
-    uint64_t epoch;
+    uint64_t index_epoch;
     uint64_t offset, limit; /* the part of the list that the client asked for */
 
     /* The background task that indexes resource ids for resource_show, or NULL. */
-    struct fc_scanner_task *indexing;
+    struct fc_scanner_task *indexing_task;
 
     /* Set by fc_ckan_refuse. */
     bool refused;

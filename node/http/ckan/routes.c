@@ -172,18 +172,18 @@ static void run_action(struct fc_http_call *call);
 static void continue_later(struct fc_http_call *call)
 {
     const struct fc_ckan_request *request = fc_http_kept(call);
-    bool checks_phrases = request->slice.checks != NULL;
+    bool checks_phrases = request->phrase_budget.checks != NULL;
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica)
         return;
     /* fc_http_now_ms is the request's time, not the present. fc_http_wait serves as a timer here;
      * it also wakes up early if the replica changes after the given mark. */
-    if (request->indexing && fc_scanner_result(request->indexing) != FC_E_AGAIN) {
+    if (request->indexing_task && fc_scanner_result(request->indexing_task) != FC_E_AGAIN) {
         run_action(call);
     } else if (fc_clock_wall_ms() < fc_http_now_ms(call) + SLOW_ACTION_MS &&
                !fc_http_stopping(call)) {
         fc_http_wait(call, fc_replica_arrival_mark(replica), checks_phrases ? 1 : INDEXING_POLL_MS,
-                     request->indexing ? continue_later : run_action);
+                     request->indexing_task ? continue_later : run_action);
     } else {
         fc_http_set(call, "Retry-After", "10");
         fc_http_fail(
@@ -216,7 +216,8 @@ static void run_action(struct fc_http_call *call)
     request->json = open_response(call);
     fc_json_bool(request->json, "success", true);
 
-    enum fc_err err = needs_index ? fc_ckan_packages(request->replica, &request->packages) : FC_OK;
+    enum fc_err err =
+        needs_index ? fc_ckan_find_all_packages(request->replica, &request->packages) : FC_OK;
     if (err == FC_OK)
         err = request->action->run(request);
 
@@ -240,7 +241,7 @@ static void request_destroy(void *kept)
     fc_json_destroy(request->json);
     fc_arena_finish(&request->arena);
     fc_docs_destroy(request->packages);
-    fc_scanner_release(request->indexing);
+    fc_scanner_release(request->indexing_task);
     free(request->ids);
     free(request);
 }

@@ -125,13 +125,13 @@ static enum fc_err apply_search_text(struct fc_ckan_request *request, struct pag
     if (!text || strcmp(text, "\"\"") == 0 || strcmp(text, "''") == 0)
         return FC_OK;
     if (strpbrk(text, ":()[]{}^~&|\\") || !fc_query_has_word(fc_span_str(text)))
-        return fc_ckan_filter(request, "q", text, docs);
+        return fc_ckan_filter_solr(request, "q", text, docs);
     enum fc_err err = fc_query_parse(&page->query, fc_span_str(text), &error);
     /* This note means that a phrase stands next to OR. fedcat's syntax cannot express that, so the
      * text is read in Solr's syntax instead. */
     if (error.note == FC_QUERY_NOTE_APART) {
         fc_query_init(&page->query);
-        return fc_ckan_filter(request, "q", text, docs);
+        return fc_ckan_filter_solr(request, "q", text, docs);
     }
     if (err != FC_OK || error.text[0])
         return fc_ckan_refuse(request, FC_CKAN_SEARCH, NULL, "q cannot be read. %s", error.text);
@@ -157,7 +157,7 @@ static enum fc_err apply_filters(struct fc_ckan_request *request, struct fc_docs
             const char *text = fc_ckan_param_text(request, names[k], i);
             if (!text)
                 break;
-            err = fc_ckan_filter(request, names[k], text, docs);
+            err = fc_ckan_filter_solr(request, names[k], text, docs);
         }
     }
     return err;
@@ -249,7 +249,7 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
     page->query.loose = true;
     request->term_count = 0;
     /* The server remembers which phrases have been checked, so the next time slice gets further. */
-    request->slice = (struct fc_phrase_slice){
+    request->phrase_budget = (struct fc_phrase_slice){
         fc_interop_phrase_checks(fc_http_interop(request->call)), PHRASE_SLICE_BYTES};
 
     if (!fc_ckan_param_uint(request, "rows", INT64_MAX, &page->rows) ||
@@ -315,17 +315,17 @@ static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ck
                                    struct fc_name_index_candidate *entry)
 {
     struct fc_name_index *index = fc_interop_resource_index(fc_http_interop(request->call));
-    enum fc_err err = request->indexing ? fc_scanner_result(request->indexing) : FC_OK;
+    enum fc_err err = request->indexing_task ? fc_scanner_result(request->indexing_task) : FC_OK;
     if (err != FC_OK)
         return err;
     uint32_t cursor = 0;
     if (fc_name_index_next(index, id.high, &cursor, entry))
         return FC_OK;
     /* The id is unknown. That is final only after this request has had the index updated. */
-    if (request->indexing)
+    if (request->indexing_task)
         return FC_E_MISSING;
     err = fc_scanner_start(fc_http_scanner(request->call), index_resources, index,
-                           &request->indexing);
+                           &request->indexing_task);
     return err == FC_OK ? FC_E_AGAIN : err;
 }
 
@@ -463,8 +463,8 @@ static enum fc_err collect_ids(struct fc_ckan_request *request)
         fc_http_stopping(request->call) ? UINT64_MAX : fc_clock_mono_us() + FC_HTTP_SLICE_US;
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
     /* A rebuilt index numbers its documents differently, so start again. */
-    if (err == FC_OK && request->epoch != index.matches.epoch) {
-        request->epoch = index.matches.epoch;
+    if (err == FC_OK && request->index_epoch != index.matches.epoch) {
+        request->index_epoch = index.matches.epoch;
         request->id_count = request->next_doc = 0;
     }
 

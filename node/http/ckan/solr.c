@@ -42,8 +42,8 @@ static struct fc_solr_node *new_node(struct parser *parser, enum fc_solr_kind ki
     bool is_term = kind != FC_SOLR_AND && kind != FC_SOLR_OR;
     bool is_full = parser->nodes == FC_SOLR_NODES;
     if (is_term && !is_full) {
-        parser->solr->terms++;
-        is_full = parser->solr->terms > FC_SOLR_TERMS_MAX;
+        parser->solr->term_count++;
+        is_full = parser->solr->term_count > FC_SOLR_TERMS_MAX;
     }
     if (is_full)
         return fail(parser, "The query is too complex; use at most 64 terms");
@@ -234,7 +234,7 @@ bool fc_solr_parse(struct fc_solr *solr, const char *text)
 {
     struct parser parser = {.solr = solr, .text = text, .at = text, .out = solr->texts};
     solr->error[0] = '\0';
-    solr->terms = 0;
+    solr->term_count = 0;
     if (strlen(text) > FC_SOLR_BYTES_MAX || !fc_utf8_valid(fc_span_str(text))) {
         solr->root = fail(&parser, "The query must be UTF-8 text of at most 8,192 bytes");
         return false;

@@ -43,7 +43,7 @@ struct fc_solr_node {
  * free. */
 struct fc_solr {
     const struct fc_solr_node *root;
-    unsigned terms;
+    unsigned term_count;
     char error[FC_SOLR_FAULT_BYTES];
     struct fc_solr_node nodes[FC_SOLR_NODES];
     char texts[2 * FC_SOLR_BYTES_MAX + 2]; /* storage for the nodes' strings */

@@ -208,8 +208,8 @@ static enum fc_err apply_feed_changes(struct fc_dsp_tally *tally, struct fc_repl
     if (err == FC_OK)
         err = invalidate_changed(tally, replica, true, &dependency_changed);
     if (err == FC_OK && now->missing > 0)
-        err = fc_derived_source_missing(replica, (uint32_t)now->generation, invalidate_missing,
-                                        tally);
+        err = fc_derived_source_each_missing(replica, (uint32_t)now->generation, invalidate_missing,
+                                             tally);
     if (dependency_changed)
         invalidate_referring(tally);
     return err;

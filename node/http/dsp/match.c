@@ -449,5 +449,5 @@ bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_sp
      * to Base64 (encoded JSON starts with "eyJ"), to Unicode escapes, to UTF-16 (the search for ""
      * looks for a NUL byte), or to an unfamiliar remote JSON-LD context. */
     return may_match || contains(content, "eyJ", 3) || contains(content, "\\u", 2) ||
-           contains(content, "", 1) || fc_dsp_has_foreign_context(content);
+           contains(content, "", 1) || fc_dsp_has_unknown_context(content);
 }

@@ -226,7 +226,7 @@ static bool names_unknown_context(struct scanner *scanner)
     return false;
 }
 
-bool fc_dsp_has_foreign_context(struct fc_span document)
+bool fc_dsp_has_unknown_context(struct fc_span document)
 {
     struct scanner scanner = {.text = document};
     bool unknown = false;
@@ -275,7 +275,7 @@ static bool has_aliases(struct fc_span document)
 {
     return has_value_ending(document, "olicy\"", is_not_policy_property) ||
            has_value_ending(document, "\"@id\"", is_harmless_id_use) ||
-           fc_dsp_has_foreign_context(document);
+           fc_dsp_has_unknown_context(document);
 }
 
 bool fc_policy_id_scan(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)

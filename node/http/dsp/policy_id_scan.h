@@ -25,6 +25,6 @@ FC_MUST_USE bool fc_policy_id_scan(struct fc_span document, void (*each)(void *c
 /* Whether a document uses a remote JSON-LD context other than a few well-known ones. Such a context
  * can give any name to any property, so a search of the bytes for a property's usual name proves
  * nothing. */
-bool fc_dsp_has_foreign_context(struct fc_span document);
+bool fc_dsp_has_unknown_context(struct fc_span document);
 
 #endif

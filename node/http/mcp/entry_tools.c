@@ -161,7 +161,7 @@ static const struct fc_mcp_field file_fields[] = {
     {0}};
 
 static const struct fc_mcp_field file_list_fields[] = {
-    {"files", FC_MCP_PAGE, .items = file_fields},
+    {"files", FC_MCP_OBJECT_LIST, .items = file_fields},
     {"files_next", FC_MCP_ID, .description = "There are more files: pass it as `files_cursor`."},
     {"missing_parts", FC_MCP_NUMBER, .description = "Parts of the file list that this node lacks."},
     {0}};

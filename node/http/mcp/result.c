@@ -17,10 +17,10 @@ enum { MCP_TEXT_BYTES_MAX = 4000, MCP_ITEM_TEXT_BYTES_MAX = 400, MCP_LIST_MAX = 
 static void write_properties(struct fc_json *json, const struct fc_mcp_field *field)
 {
     static const char *const types[] = {
-        [FC_MCP_ID] = "string",    [FC_MCP_LINK] = "string",  [FC_MCP_TEXT] = "string",
-        [FC_MCP_NAMES] = "array",  [FC_MCP_URLS] = "array",   [FC_MCP_NUMBER] = "integer",
-        [FC_MCP_FLAG] = "boolean", [FC_MCP_BOOL] = "boolean", [FC_MCP_OBJECT] = "object",
-        [FC_MCP_PAGE] = "array",
+        [FC_MCP_ID] = "string",         [FC_MCP_LINK] = "string",  [FC_MCP_TEXT] = "string",
+        [FC_MCP_NAMES] = "array",       [FC_MCP_URLS] = "array",   [FC_MCP_NUMBER] = "integer",
+        [FC_MCP_FLAG] = "boolean",      [FC_MCP_BOOL] = "boolean", [FC_MCP_OBJECT] = "object",
+        [FC_MCP_OBJECT_LIST] = "array",
     };
     for (; field->name; field++) {
         fc_json_object(json, field->name);
@@ -29,7 +29,7 @@ static void write_properties(struct fc_json *json, const struct fc_mcp_field *fi
             fc_json_text(json, "description", field->description);
         if (field->type == FC_MCP_NAMES || field->type == FC_MCP_URLS)
             fc_json_made(json, "items", fc_span_str("{\"type\":\"string\"}"));
-        if (field->type == FC_MCP_PAGE) {
+        if (field->type == FC_MCP_OBJECT_LIST) {
             fc_json_object(json, "items");
             fc_json_text(json, "type", "object");
             fc_json_object(json, "properties");
@@ -304,7 +304,7 @@ static void copy_fields(struct fc_mcp_result *result, const struct fc_mcp_field 
             continue;
         if (field->type == FC_MCP_LINK && fc_json_as_text(value)) {
             write_joined(to, fc_span_str(result->origin), fc_json_as_text(value));
-        } else if (field->type == FC_MCP_PAGE) {
+        } else if (field->type == FC_MCP_OBJECT_LIST) {
             fc_json_array(result->json, field->name);
             for (size_t i = 0; i < fc_json_count(value); i++) {
                 fc_json_object(result->json, NULL);

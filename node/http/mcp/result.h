@@ -14,10 +14,10 @@ enum fc_mcp_field_type {
     FC_MCP_NAMES, /* a list of strings; an object in the list is reduced to its name */
     FC_MCP_URLS,  /* a list of strings, left out if it has only one */
     FC_MCP_NUMBER,
-    FC_MCP_FLAG,   /* a boolean that is left out if false */
-    FC_MCP_BOOL,   /* a boolean that is kept even if false */
-    FC_MCP_OBJECT, /* with whatever members it has */
-    FC_MCP_PAGE,   /* a complete list of objects, whose fields the table `items` describes */
+    FC_MCP_FLAG,        /* a boolean that is left out if false */
+    FC_MCP_BOOL,        /* a boolean that is kept even if false */
+    FC_MCP_OBJECT,      /* with whatever members it has */
+    FC_MCP_OBJECT_LIST, /* a complete list of objects, whose fields the table `items` describes */
 };
 
 /* A table ends with a row without a name. */
@@ -27,7 +27,7 @@ struct fc_mcp_field {
     const char *description; /* may be NULL */
     /* its path in the response, "member" or "member.member"; NULL means `name` */
     const char *source;
-    const struct fc_mcp_field *items; /* for FC_MCP_PAGE */
+    const struct fc_mcp_field *items; /* for FC_MCP_OBJECT_LIST */
 };
 
 struct fc_mcp_result {

@@ -117,11 +117,11 @@ static const struct fc_mcp_field count_fields[] = {
     {0}};
 
 static const struct fc_mcp_field search_fields[] = {
-    {"hits", FC_MCP_PAGE, .items = hit_fields},
+    {"hits", FC_MCP_OBJECT_LIST, .items = hit_fields},
     {"next", FC_MCP_ID,
      .description = "Pass it as `cursor` for more hits. The last page has none."},
-    {"suggested_filters", FC_MCP_PAGE, .description = "Filters that words of the query name.",
-     .items = suggestion_fields},
+    {"suggested_filters", FC_MCP_OBJECT_LIST,
+     .description = "Filters that words of the query name.", .items = suggestion_fields},
     {"hint", FC_MCP_TEXT, .description = "What to try next."},
     {0}};
 
@@ -195,8 +195,10 @@ static const struct fc_mcp_field value_fields[] = {
     {"count", FC_MCP_NUMBER, .description = "The number of entries that have it."},
     {0}};
 
-static const struct fc_mcp_field facet_fields[] = {
-    {"values", FC_MCP_PAGE, .description = "The most frequent first.", .items = value_fields}, {0}};
+static const struct fc_mcp_field facet_fields[] = {{"values", FC_MCP_OBJECT_LIST,
+                                                    .description = "The most frequent first.",
+                                                    .items = value_fields},
+                                                   {0}};
 
 static void list_facet_values(struct fc_mcp_run *run)
 {

@@ -35,9 +35,9 @@ static int by_key_hash(const void *a, const void *b)
 static const struct fc_plan_entry *find_entry(const struct fc_sheet_plan *plan, const char *key)
 {
     const struct fc_plan_entry wanted = {.key_hash = fc_key_hash(fc_span_str(key))};
-    if (plan->sorted == 0)
+    if (plan->sorted_count == 0)
         return NULL;
-    return bsearch(&wanted, plan->entries, plan->sorted, sizeof wanted, by_key_hash);
+    return bsearch(&wanted, plan->entries, plan->sorted_count, sizeof wanted, by_key_hash);
 }
 
 /* The sheet reader's callback that appends the published document with this key to `document`. If
@@ -207,7 +207,7 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
     if (existing && existing->restricted && (existing->unreadable || !has_audience))
         return FC_E_DENIED;
     /* An unchanged offer must still be published again if its audience changes. */
-    if (existing && existing->moves && offer->change == FC_SHEET_UNCHANGED) {
+    if (existing && existing->changes_audience && offer->change == FC_SHEET_UNCHANGED) {
         adjusted.change = FC_SHEET_CHANGED;
         adjusted.document = existing->document;
     }
@@ -218,24 +218,25 @@ static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
  * several times, but it should be fetched only once. */
 static void drop_repeated_keys(struct fc_sheet_plan *plan)
 {
-    size_t count = plan->entry_count - plan->sorted;
+    size_t count = plan->entry_count - plan->sorted_count;
     if (count < 2)
         return;
-    struct fc_plan_entry *wanted = plan->entries + plan->sorted;
-    plan->entry_count = plan->sorted + fc_sort_unique(wanted, count, sizeof *wanted, by_key_hash);
+    struct fc_plan_entry *wanted = plan->entries + plan->sorted_count;
+    plan->entry_count =
+        plan->sorted_count + fc_sort_unique(wanted, count, sizeof *wanted, by_key_hash);
 }
 
 enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
 {
     const struct fc_sheet_sink sink = {.ctx = plan,
-                                       .current = get_current_document,
-                                       .entries = each_listed,
+                                       .get_published = get_current_document,
+                                       .list_published = each_listed,
                                        .would_expose = would_expose,
                                        .offer = add_offer,
                                        .problem = add_problem};
     if (plan->entry_count > 1)
         qsort(plan->entries, plan->entry_count, sizeof *plan->entries, by_key_hash);
-    plan->sorted = plan->entry_count;
+    plan->sorted_count = plan->entry_count;
 
     /* Discard the results of the previous round. */
     plan->stale = false;
@@ -287,7 +288,7 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
     if (err == FC_OK && !restricted) {
         err = fc_replica_content(feed->replica, &feed->participant, &entry->key_hash, content);
         /* A public entry changes its audience if the upload names a group. */
-        entry->moves = err == FC_OK && plan->audience.group[0];
+        entry->changes_audience = err == FC_OK && plan->audience.group[0];
         entry->taken_down = err == FC_E_WITHHELD;
         if (entry->taken_down)
             fc_withheld_read(feed->replica, &feed->participant, &offer.entry.entry, &withheld);
@@ -297,7 +298,7 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
             entry->ruling = FC_RULE_BLOCK;
     } else if (err == FC_OK) {
         entry->restricted = true;
-        entry->moves = !fc_span_eq(offer.group, fc_span_str(plan->audience.group));
+        entry->changes_audience = !fc_span_eq(offer.group, fc_span_str(plan->audience.group));
         entry->unreadable = !feed->readable;
         fc_buf_put(content, feed->readable ? offer.document : fc_span_str(""));
         err = fc_buf_check(content);
@@ -308,7 +309,7 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
 
 enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_feed *feed)
 {
-    struct fc_plan_entry *entry = &plan->entries[plan->fetched++];
+    struct fc_plan_entry *entry = &plan->entries[plan->fetched_count++];
     struct fc_buf content = {0};
     entry->ruling = fc_api_block_of(feed->replica, &feed->participant, &entry->key_hash);
     enum fc_err err = read_document(plan, feed, entry, &content);
@@ -325,8 +326,8 @@ enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
 }
 
-enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
-                               const struct fc_entry *entry)
+enum fc_err fc_sheet_plan_add_listed(struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
+                                     const struct fc_entry *entry)
 {
     struct fc_plan_entry found = {.key_hash = entry->key_hash};
     struct fc_buf content = {0};
@@ -407,7 +408,7 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
         /* add_offer has refused the sheet if the caller may not read this entry. */
         const struct fc_plan_entry *existing = find_entry(plan, offer->key);
         if (offer->change == FC_SHEET_CHANGED) {
-            if (existing->moves)
+            if (existing->changes_audience)
                 fc_json_text(json, "moves_from", existing->restricted ? "restricted" : "public");
             err = fc_sheet_differences_json(json, offer->key,
                                             (struct fc_span[]){existing->document, offer->document},

@@ -5,7 +5,7 @@
  * 1. fc_sheet_plan_read parses the sheet. It records each key that it needs and does not have, and
  * treats that entry as missing for now.
  * 2. On a handler thread, the caller loads those keys with fc_sheet_plan_fetch. If `wants_list` is
- * set, it also passes every entry of the feed to fc_sheet_plan_list, once.
+ * set, it also passes every entry of the feed to fc_sheet_plan_add_listed, once.
  * 3. If that found anything, the plan is `stale`, and the caller goes back to step 1.
  *
  * An offer's "audience" is who may read it: everyone, or one group. */
@@ -44,8 +44,8 @@ struct fc_plan_entry {
     enum fc_rule_kind ruling;
     bool taken_down; /* its current version is withheld */
     bool restricted;
-    bool moves;      /* publishing would move it to another audience */
-    bool unreadable; /* it is restricted, and the caller may not read it */
+    bool changes_audience; /* publishing would move it to another audience */
+    bool unreadable;       /* it is restricted, and the caller may not read it */
 };
 
 /* A published entry that a row may be matched with by content. An offer's key is normally made from
@@ -77,7 +77,7 @@ struct fc_sheet_plan {
     /* The keys that the sheet needs. The first `sorted_count` are ordered by key hash, for
      * searching, and the first `fetched_count` have been loaded. */
     struct fc_plan_entry *entries;
-    size_t entry_count, entry_cap, sorted, fetched;
+    size_t entry_count, entry_cap, sorted_count, fetched_count;
     struct fc_plan_listed *listed; /* entries whose keys begin with `options.base` */
     size_t listed_count, listed_cap;
     /* Whether reading the sheet has asked for `listed`, and whether the caller has filled it. */
@@ -99,9 +99,9 @@ FC_MUST_USE enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan,
 
 /* Adds an entry of the feed to `listed`, if its key begins with `options.base` and the list is not
  * full. Returns FC_E_NOMEM or the store's errors. */
-FC_MUST_USE enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan,
-                                           const struct fc_own_feed *feed,
-                                           const struct fc_entry *entry);
+FC_MUST_USE enum fc_err fc_sheet_plan_add_listed(struct fc_sheet_plan *plan,
+                                                 const struct fc_own_feed *feed,
+                                                 const struct fc_entry *entry);
 
 /* Writes the preview, with verdicts unless `rules` is NULL. May be called only once. Fails with
  * FC_E_NOMEM. */

@@ -232,7 +232,7 @@ static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
     struct upload *upload = slice->upload;
     upload->has_cursor = true;
     upload->last_listed = entry->key_hash;
-    enum fc_err err = fc_sheet_plan_list(&upload->plan, slice->feed, entry);
+    enum fc_err err = fc_sheet_plan_add_listed(&upload->plan, slice->feed, entry);
     if (err == FC_OK && fc_clock_mono_us() > slice->until_us)
         return FC_E_AGAIN;
     return err;
@@ -278,7 +278,7 @@ static enum fc_err fetch_slice(struct upload *upload, const struct fc_own_feed *
         err = list_slice(&slice);
         plan->has_list = err == FC_OK;
     }
-    while (err == FC_OK && plan->fetched < plan->entry_count) {
+    while (err == FC_OK && plan->fetched_count < plan->entry_count) {
         err = fc_sheet_plan_fetch(plan, feed);
         if (err == FC_OK && fc_clock_mono_us() > slice.until_us)
             err = FC_E_AGAIN;
@@ -361,7 +361,7 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
     char languages[FC_LANGUAGE_LIST_BYTES];
     fc_languages_read(fc_span_str(""), fc_http_header(call, "Accept-Language"), languages);
     upload->plan.options = (struct fc_sheet_options){
-        .base = fc_sheet_base(&upload->participant, upload->base),
+        .base = fc_sheet_key_base(&upload->participant, upload->base),
         .publisher = upload->publisher,
         .language = upload->language[0] ? upload->language : NULL,
         .dates = (enum fc_sheet_dates)dates,

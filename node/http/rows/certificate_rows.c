@@ -158,7 +158,7 @@ static bool is_covered(const struct fc_row_builder *builder, const struct fc_cod
     for (uint32_t i = 0; scheme && i < attestations.count; i++) {
         const struct fc_attestation *attestation = &attestations.items[i];
         if (standing_of(builder, attestation) == standing &&
-            (attestation->scheme == scheme || fc_code_narrows(attestation->scheme, scheme)))
+            (attestation->scheme == scheme || fc_code_is_in_family(attestation->scheme, scheme)))
             return true;
     }
     return false;

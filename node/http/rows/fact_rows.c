@@ -559,8 +559,9 @@ enum fc_err fc_fact_rows_in_feed(const struct fc_description *description,
     return build_rows(description, participant, reader, false, out);
 }
 
-enum fc_err fc_fact_rows_of_holder(struct fc_attestations attestations,
-                                   const struct fc_row_reader *reader, struct fc_fact_rows *out)
+enum fc_err fc_fact_rows_of_participant(struct fc_attestations attestations,
+                                        const struct fc_row_reader *reader,
+                                        struct fc_fact_rows *out)
 {
     const struct fc_description description = {.attestations = attestations};
     *out = (struct fc_fact_rows){0};

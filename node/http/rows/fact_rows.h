@@ -104,9 +104,9 @@ FC_MUST_USE enum fc_err fc_fact_rows_in_feed(const struct fc_description *descri
 
 /* Builds the row that lists what registers attest about a participant itself, as opposed to its
  * offers. The result is empty if there is nothing to list. */
-FC_MUST_USE enum fc_err fc_fact_rows_of_holder(struct fc_attestations attestations,
-                                               const struct fc_row_reader *reader,
-                                               struct fc_fact_rows *out);
+FC_MUST_USE enum fc_err fc_fact_rows_of_participant(struct fc_attestations attestations,
+                                                    const struct fc_row_reader *reader,
+                                                    struct fc_fact_rows *out);
 
 /* The rows of one of an entry's files: its status, formats, licences, conditions and date. */
 FC_MUST_USE enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file,

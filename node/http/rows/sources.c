@@ -68,7 +68,7 @@ enum fc_err fc_holder_rows_read(struct fc_replica *replica, const struct fc_hash
     if (err == FC_OK)
         err = fc_attestations_unpack(fc_buf_span(&packed), &out->arena, &out->attestations);
     if (err == FC_OK && reader)
-        err = fc_fact_rows_of_holder(out->attestations, reader, &out->rows);
+        err = fc_fact_rows_of_participant(out->attestations, reader, &out->rows);
     fc_buf_finish(&packed);
     return err;
 }

@@ -46,7 +46,7 @@ static void refuse_invalid(struct fc_http_call *call)
 void fc_http_refuse_identity(struct fc_http_call *call, enum fc_identity_state state)
 {
     switch (state) {
-    case FC_IDENTITY_UNREAD:
+    case FC_IDENTITY_UNCHECKED:
     case FC_IDENTITY_VALID:
     case FC_IDENTITY_NONE:
         fc_http_set(call, "WWW-Authenticate", "Bearer realm=\"fedcat\"");

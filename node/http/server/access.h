@@ -11,8 +11,8 @@
 #include "node/state/access/sessions.h"
 
 enum fc_identity_state {
-    FC_IDENTITY_UNREAD, /* the credentials have not been checked yet */
-    FC_IDENTITY_NONE,   /* no credentials, or an expired session */
+    FC_IDENTITY_UNCHECKED, /* the credentials have not been checked yet */
+    FC_IDENTITY_NONE,      /* no credentials, or an expired session */
     FC_IDENTITY_VALID,
     FC_IDENTITY_INVALID,
     FC_IDENTITY_INSECURE,   /* sent over plain HTTP */

@@ -188,7 +188,7 @@ static enum fc_identity_state read_session(struct fc_http_call *call)
 const struct fc_identity *fc_http_identify(struct fc_http_call *call)
 {
     struct fc_hash token_hash;
-    if (call->identity.state != FC_IDENTITY_UNREAD)
+    if (call->identity.state != FC_IDENTITY_UNCHECKED)
         return &call->identity;
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization"));
     if (bearer.len == 0)

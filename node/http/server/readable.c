@@ -26,7 +26,7 @@ enum fc_err fc_readable_entry(const struct fc_readable *readable, const struct f
 }
 
 enum fc_err fc_readable_holders(const struct fc_readable *readable, const struct fc_hash *key_hash,
-                                fc_readable_holder *each, void *ctx)
+                                fc_readable_holder_fn *each, void *ctx)
 {
     struct fc_holders holders = {.ledger = fc_replica_ledger(readable->replica)};
     struct fc_buf entry_buf = {0};
@@ -102,7 +102,7 @@ bool fc_readable_decrypted(const struct fc_readable *readable, const struct fc_h
         struct fc_replica *view = readable->views[i];
         struct fc_hash outer_hash;
         /* Map the key and then map it back, to check that the view's copy is current. */
-        if (fc_opened_find_inner(view, participant, encrypted_hash, key_hash) == FC_OK &&
+        if (fc_opened_find_shown_key(view, participant, encrypted_hash, key_hash) == FC_OK &&
             fc_opened_find_outer(view, readable->replica, participant, key_hash, &outer_hash) ==
                 FC_OK &&
             fc_hash_eq(&outer_hash, encrypted_hash))

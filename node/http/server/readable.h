@@ -25,15 +25,15 @@ FC_MUST_USE enum fc_err fc_readable_entry(const struct fc_readable *readable,
                                           struct fc_entry *entry, struct fc_replica **from);
 
 /* Receives one participant's entry. `from` is the replica that contains it. */
-typedef enum fc_err fc_readable_holder(void *ctx, struct fc_replica *from,
-                                       const struct fc_hash *participant,
-                                       const struct fc_entry *entry);
+typedef enum fc_err fc_readable_holder_fn(void *ctx, struct fc_replica *from,
+                                          const struct fc_hash *participant,
+                                          const struct fc_entry *entry);
 
 /* Calls `each` once for every participant that has an entry with this key, like
  * fc_precedence_holders, but including the views. */
 FC_MUST_USE enum fc_err fc_readable_holders(const struct fc_readable *readable,
                                             const struct fc_hash *key_hash,
-                                            fc_readable_holder *each, void *ctx);
+                                            fc_readable_holder_fn *each, void *ctx);
 
 /* For listing a participant's restricted offers in order: finds the smallest key hash above `after`
  * in any view. Pass NULL to get the first. Returns FC_E_MISSING if there is none, or the store's

@@ -79,7 +79,7 @@ static void assess_coverage(struct fc_coverage *coverage, const struct fc_harves
     char *doubt = coverage->doubt;
     const size_t size = sizeof coverage->doubt;
 
-    fc_harvest_state_prepare(&catalogue->inventory);
+    fc_harvest_state_sort_inventory(&catalogue->inventory);
     uint64_t total = inventory->has_total ? inventory->total_max : catalogue->pages.total;
     uint64_t delivered = fc_harvest_state_count_listed(inventory);
     if (delivered == 0 && total > 0)
@@ -131,7 +131,7 @@ static bool prepare_changes_request(struct fc_coverage *coverage,
     uint64_t now_ms = fc_clock_wall_ms();
     if (!download->harvester->changes_url || download->ignore_cache || download->reread)
         return false;
-    if (state->mapping != mapping_version() || state->absences.count > 0)
+    if (state->mapping_version != mapping_version() || state->absences.count > 0)
         return false;
 
     bool recently_complete =
@@ -207,8 +207,8 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest
     if (err != FC_OK || coverage->changes_only)
         return err;
 
-    download->reread =
-        download->reread || awaits_confirmation(state) || state->mapping != mapping_version();
+    download->reread = download->reread || awaits_confirmation(state) ||
+                       state->mapping_version != mapping_version();
     /* Pass on the hash of the last harvest's pages, so that the download can skip the conversion if
      * it gets the same pages (`download->repeated`). That requires a last harvest that was complete
      * and left no entry absent. Its `feed_digest` is 0 if it cannot be repeated for another
@@ -236,7 +236,7 @@ void fc_coverage_advance(const struct fc_coverage *coverage, struct fc_harvest_s
         state->complete_ms = coverage->doubt[0] || inventory->complete_only ? 0 : started_ms;
         state->since_ms = 0;
         if (!coverage->partial)
-            state->mapping = mapping_version();
+            state->mapping_version = mapping_version();
         state->server_clock = inventory->time_ms > 0;
     }
 

@@ -313,7 +313,7 @@ static enum fc_err probe_alternatives(struct search *search)
     snprintf(page, sizeof page, "%s", search->head->url[0] ? search->head->url : search->start_url);
     /* Work out the scope of the search: whether the URL is its host's front page (`is_root`), and
      * whether it redirects to an unrelated page (`redirected_away`). */
-    fc_front_page_read(search->start_url, page, status == 200, &front);
+    fc_front_page_find_scope(search->start_url, page, status == 200, &front);
 
     bool page_exists = status == 200;
     if (page_exists && probe_page_link(search, &front, page))

@@ -148,8 +148,8 @@ static void report_lost(struct fc_download *download, const struct fc_crawl_page
 static void report_failed(struct fc_download *download, const struct fc_crawl_page *page)
 {
     char text[300];
-    fc_rdf_format(text, sizeof text, "%s: %s", page->lost ? "not read" : "its last copy is used",
-                  page->problem);
+    fc_rdf_snprintf(text, sizeof text, "%s: %s", page->lost ? "not read" : "its last copy is used",
+                    page->problem);
     download->catalogue.odds.file = download->url;
     (void)fc_rdf_diagnostics_add(&download->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE,
                                  fc_span(page->url, strcspn(page->url, "#")), fc_span_str(text));

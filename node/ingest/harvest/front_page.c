@@ -114,8 +114,8 @@ static void add_folder(struct fc_front_page *front, const char *folder)
         memcpy(front->folders[front->count++], folder, strlen(folder) + 1);
 }
 
-void fc_front_page_read(const char *start_url, const char *final, bool exists,
-                        struct fc_front_page *front)
+void fc_front_page_find_scope(const char *start_url, const char *final, bool exists,
+                              struct fc_front_page *front)
 {
     /* Each URL as a folder, and as a site: without a trailing start page or language. */
     char given_site[FC_FETCH_URL_BYTES], final_folder[FC_FETCH_URL_BYTES],

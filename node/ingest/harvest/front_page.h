@@ -26,8 +26,8 @@ enum fc_front_page_link {
 
 /* Fills in `front` for the address `start_url`. `final` is the URL after redirects, and `exists`
  * says whether it answered with status 200. */
-void fc_front_page_read(const char *start_url, const char *final, bool exists,
-                        struct fc_front_page *front);
+void fc_front_page_find_scope(const char *start_url, const char *final, bool exists,
+                              struct fc_front_page *front);
 
 /* Classifies the catalogue that a page other than the host's front page links to. */
 enum fc_front_page_link fc_front_page_classify_link(const char *page, const char *link);

@@ -62,8 +62,8 @@ FC_MUST_USE enum fc_err fc_source_keys_load(const struct fc_home *home,
 /* Reads one key list of the source called `name`, and appends it to `keys` without sorting. `file`
  * is one of the file names in node/state/sources/published.h. Errors are as for
  * fc_source_keys_load. */
-FC_MUST_USE enum fc_err fc_source_keys_append(const struct fc_home *home, const char *name,
-                                              const char *file, struct fc_harvest_keys *keys);
+FC_MUST_USE enum fc_err fc_source_keys_load_file(const struct fc_home *home, const char *name,
+                                                 const char *file, struct fc_harvest_keys *keys);
 /* Replaces one key list of the source called `name` with `keys`. */
 FC_MUST_USE enum fc_err fc_source_keys_save(const struct fc_home *home, const char *name,
                                             const char *file, const struct fc_harvest_keys *keys);
@@ -85,6 +85,6 @@ struct fc_unowned {
  * of this source. The search covers the public entries and those of the source's group. Writes
  * their keys to the file `unowned` in the source's folder, and their number to `*count`. Returns
  * file errors, and those of calls to the node. */
-FC_MUST_USE enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count);
+FC_MUST_USE enum fc_err fc_unowned_write_list(const struct fc_unowned *search, uint64_t *count);
 
 #endif

@@ -148,9 +148,10 @@ enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request
 {
     struct name_filter name_filter = {keys, names};
     const struct key_visitor visitor = {add_name_if_wanted, &name_filter};
-    enum fc_err err = visit_record_keys(request->public_records, request->has_documents, visitor);
+    enum fc_err err =
+        visit_record_keys(request->public_records, request->has_signed_documents, visitor);
     if (err == FC_OK)
-        err = visit_record_keys(request->group_records, request->has_documents, visitor);
+        err = visit_record_keys(request->group_records, request->has_signed_documents, visitor);
     fc_harvest_names_sort(names);
     return err;
 }
@@ -158,11 +159,12 @@ enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request
 static enum fc_err collect_source_keys(struct decision *decision)
 {
     const struct fc_ownership_request *request = decision->request;
-    enum fc_err err =
-        add_record_keys(request->public_records, request->has_documents, &decision->public_keys);
+    enum fc_err err = add_record_keys(request->public_records, request->has_signed_documents,
+                                      &decision->public_keys);
     fc_harvest_keys_sort(&decision->public_keys);
     if (err == FC_OK)
-        err = add_record_keys(request->group_records, request->has_documents, &decision->published);
+        err = add_record_keys(request->group_records, request->has_signed_documents,
+                              &decision->published);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&decision->published, &decision->public_keys);
     for (size_t i = 0; i < request->hidden->count && err == FC_OK; i++)
@@ -249,7 +251,7 @@ static enum fc_err classify_register_row(struct decision *decision, const struct
 
 static enum fc_err classify_public(void *ctx, const struct fc_message_entry *entry)
 {
-    if (fc_own_row_is(entry))
+    if (fc_entry_is_register_row(entry))
         return classify_register_row(ctx, &entry->entry.key_hash);
     return classify_entry(ctx, &entry->entry, fc_span(NULL, 0));
 }
@@ -330,7 +332,7 @@ static bool has_same_origins(const struct decision *decision, const struct candi
                              struct fc_span document)
 {
     const struct fc_rdf *records = records_of(decision, candidate);
-    return !records || decision->request->has_documents || document.len == 0 ||
+    return !records || decision->request->has_signed_documents || document.len == 0 ||
            fc_dcat_origins_agree(records, fc_span_str(candidate->key), document);
 }
 
@@ -339,7 +341,8 @@ static bool has_same_origins(const struct decision *decision, const struct candi
  * signed documents never does. An unavailable document is empty, and passes. */
 static bool looks_harvested(const struct decision *decision, struct fc_span document)
 {
-    return document.len == 0 || fc_dcat_is_split(document) != decision->request->has_documents;
+    return document.len == 0 ||
+           fc_dcat_is_split(document) != decision->request->has_signed_documents;
 }
 
 static struct fc_span version_key(const struct candidate *candidate)
@@ -364,7 +367,7 @@ static enum fc_err decide_on_first_harvest(struct decision *decision, struct can
      * lost. */
     bool adopts = fc_version_incarnation(candidate->version) < decision->incarnation;
     enum fc_err err = FC_OK;
-    if (decision->request->has_documents) {
+    if (decision->request->has_signed_documents) {
         adopts = adopts || (records && fc_newest_has(records, candidate->key, document));
         candidate->verdict = adopts ? ADOPTED : BY_HAND;
         return FC_OK;
@@ -424,7 +427,7 @@ static enum fc_err decide_on_document(struct decision *decision, struct candidat
     else if ((request->takes_over && records_of(decision, candidate)) ||
              (is_claimed && looks_harvested(decision, document)))
         candidate->verdict = ADOPTED;
-    else if (request->is_first && looks_harvested(decision, document))
+    else if (request->is_first_harvest && looks_harvested(decision, document))
         return decide_on_first_harvest(decision, candidate, document);
     return FC_OK;
 }
@@ -499,7 +502,7 @@ static enum fc_err apply_verdicts(struct decision *decision)
 static enum fc_err read_sorted(const struct fc_home *home, const char *source, const char *file,
                                struct fc_harvest_keys *keys)
 {
-    enum fc_err err = fc_source_keys_append(home, source, file, keys);
+    enum fc_err err = fc_source_keys_load_file(home, source, file, keys);
     fc_harvest_keys_sort(keys);
     return err;
 }

@@ -32,10 +32,10 @@ struct fc_ownership_request {             /* all borrowed; lists of keys are sor
     /* The keys of the records that the portal shows only with the source's token or password. */
     const struct fc_harvest_names *hidden;
     const struct fc_harvest_keys *other_sources; /* the keys of the feed's other sources */
-    bool has_documents;                          /* the graphs hold signed documents, not DCAT */
+    bool has_signed_documents;                   /* the graphs hold signed documents, not DCAT */
     /* Whether the source has had no complete harvest yet, and whether the operator told it to take
      * over entries. */
-    bool is_first, takes_over;
+    bool is_first_harvest, takes_over;
     /* The source's key lists. The entries that it adopts are added to them. */
     struct fc_harvest_keys *own_public, *own_restricted;
 };

@@ -150,7 +150,7 @@ void fc_private_entries_finish(struct fc_private_entries *entries)
     *entries = (struct fc_private_entries){.hidden_entries = 0};
 }
 
-enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous)
+enum fc_err fc_private_entries_set_cache_mode(const char *folder, bool anonymous)
 {
     const struct fc_crawl cache = {.folder = folder};
     char *marker = NULL;

@@ -43,6 +43,6 @@ void fc_private_entries_finish(struct fc_private_entries *entries);
 /* Discards a source's cached pages when it switches between anonymous and authenticated crawls: a
  * page that was fetched with the credential must never be reused without it. Returns file
  * errors. */
-FC_MUST_USE enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous);
+FC_MUST_USE enum fc_err fc_private_entries_set_cache_mode(const char *folder, bool anonymous);
 
 #endif

@@ -234,7 +234,7 @@ bool fc_removed_text_in_pages(const struct fc_home *home, struct fc_client *clie
     struct fc_source source;
     enum fc_err err = fc_source_find(home, name, &source);
     if (err == FC_OK)
-        err = fc_source_keys_append(home, name, FC_SOURCE_KEYS, &keys);
+        err = fc_source_keys_load_file(home, name, FC_SOURCE_KEYS, &keys);
     if (err == FC_OK)
         err = update_list(&review, &keys, false);
     free(keys.list);

@@ -93,7 +93,7 @@ enum fc_err fc_restored_source_compare(const struct fc_home *home, struct fc_cli
     if (!source->restored.needs_check || source->paused || source->restored.accepted_risks)
         return FC_OK;
     enum fc_err err =
-        fc_source_keys_append(home, source->name, FC_SOURCE_BACKUP_KEYS, &comparison.backed_up);
+        fc_source_keys_load_file(home, source->name, FC_SOURCE_BACKUP_KEYS, &comparison.backed_up);
     fc_harvest_keys_sort(&comparison.backed_up);
     if (err == FC_OK)
         err = fc_client_entries_all(client, participant, count_remaining, &comparison);
@@ -188,8 +188,8 @@ static enum fc_err find_deleted(const struct fc_ownership_request *request,
                                                absent->list, absent->count, &encrypted);
     *is_certain = err == FC_OK;
     if (err == FC_OK || err == FC_E_DENIED)
-        err = fc_source_keys_append(publisher->home, source->name, FC_SOURCE_BACKUP_KEYS,
-                                    &former_keys);
+        err = fc_source_keys_load_file(publisher->home, source->name, FC_SOURCE_BACKUP_KEYS,
+                                       &former_keys);
     if (err == FC_OK)
         err = add_deleted_since(publisher, source->restored.version, &former_keys);
     fc_harvest_keys_sort(&former_keys);
@@ -256,9 +256,9 @@ unsigned fc_restore_risks_describe(const struct fc_restore_risks *risks,
     return named;
 }
 
-enum fc_err fc_restored_source_decide(const struct fc_home *home, struct fc_source *source,
-                                      const struct fc_restore_risks *risks,
-                                      const struct fc_ownership *ownership)
+enum fc_err fc_restored_source_pause_or_resume(const struct fc_home *home, struct fc_source *source,
+                                               const struct fc_restore_risks *risks,
+                                               const struct fc_ownership *ownership)
 {
     char reason[FC_SOURCE_TEXT_BYTES];
     const unsigned named =
@@ -269,7 +269,7 @@ enum fc_err fc_restored_source_decide(const struct fc_home *home, struct fc_sour
     return store_restored(home, source);
 }
 
-enum fc_err fc_restored_source_end(const struct fc_home *home, struct fc_source *source)
+enum fc_err fc_restored_source_end_checks(const struct fc_home *home, struct fc_source *source)
 {
     source->restored = (struct fc_source_restored){0};
     enum fc_err err = store_restored(home, source);

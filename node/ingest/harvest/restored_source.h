@@ -54,14 +54,14 @@ unsigned fc_restore_risks_describe(const struct fc_restore_risks *risks,
 
 /* Pauses the source if the operator has not accepted all of the risks, or else resumes it, and
  * stores that. */
-FC_MUST_USE enum fc_err fc_restored_source_decide(const struct fc_home *home,
-                                                  struct fc_source *source,
-                                                  const struct fc_restore_risks *risks,
-                                                  const struct fc_ownership *ownership);
+FC_MUST_USE enum fc_err fc_restored_source_pause_or_resume(const struct fc_home *home,
+                                                           struct fc_source *source,
+                                                           const struct fc_restore_risks *risks,
+                                                           const struct fc_ownership *ownership);
 
 /* Ends the checks: the source is an ordinary one from now on. Call it after a complete harvest
  * whose risks had `is_certain` set. */
-FC_MUST_USE enum fc_err fc_restored_source_end(const struct fc_home *home,
-                                               struct fc_source *source);
+FC_MUST_USE enum fc_err fc_restored_source_end_checks(const struct fc_home *home,
+                                                      struct fc_source *source);
 
 #endif

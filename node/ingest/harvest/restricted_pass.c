@@ -34,7 +34,7 @@ enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struc
 {
     *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
     enum fc_err err =
-        fc_source_keys_append(home, source->name, FC_SOURCE_RESTRICTED_KEYS, &pass->own_keys);
+        fc_source_keys_load_file(home, source->name, FC_SOURCE_RESTRICTED_KEYS, &pass->own_keys);
     fc_harvest_keys_sort(&pass->own_keys);
     if (err != FC_OK)
         return err;
@@ -150,7 +150,7 @@ static enum fc_err publish_to_group(struct fc_restricted_pass *pass, const struc
 
     enum fc_err err = prepare_catalogue(pass, &harvest);
     if (err == FC_OK && crawl->download.harvester->publishes_documents)
-        err = fc_signed_run(&harvest, catalogue->rdf, &pass->counts);
+        err = fc_signed_documents_publish(&harvest, catalogue->rdf, &pass->counts);
     else if (err == FC_OK)
         err = fc_harvest_run(&harvest, catalogue->rdf, &pass->counts);
     if (err == FC_OK)
@@ -235,9 +235,9 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     return save_err != FC_OK ? save_err : delete_err;
 }
 
-void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
-                                const struct fc_reporter *reporter, enum fc_err err,
-                                struct fc_error *error)
+void fc_restricted_pass_redact_error(const struct fc_restricted_pass *pass,
+                                     const struct fc_reporter *reporter, enum fc_err err,
+                                     struct fc_error *error)
 {
     /* If no page was parsed, the message cannot quote a record. */
     if (!pass->crawl.download.first_page_read && err != FC_E_FORMAT)
@@ -248,7 +248,8 @@ void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
                  pass->source->name);
 }
 
-bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass, struct fc_error *out)
+bool fc_restricted_pass_describe_problem(const struct fc_restricted_pass *pass,
+                                         struct fc_error *out)
 {
     const char *name = pass->source->name;
     if (pass->group_unusable)

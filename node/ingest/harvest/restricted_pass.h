@@ -51,12 +51,13 @@ FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
 
 /* Call this when the crawl has failed with `err`. If the message in `error` may quote a private
  * record, it is sent to `reporter`, and replaced with a general one that is safe to store. */
-void fc_restricted_pass_conceal(const struct fc_restricted_pass *pass,
-                                const struct fc_reporter *reporter, enum fc_err err,
-                                struct fc_error *error);
+void fc_restricted_pass_redact_error(const struct fc_restricted_pass *pass,
+                                     const struct fc_reporter *reporter, enum fc_err err,
+                                     struct fc_error *error);
 
 /* Writes what the operator may need to fix, without naming a record. Returns false if there is
  * nothing. */
-bool fc_restricted_pass_problem(const struct fc_restricted_pass *pass, struct fc_error *out);
+bool fc_restricted_pass_describe_problem(const struct fc_restricted_pass *pass,
+                                         struct fc_error *out);
 
 #endif

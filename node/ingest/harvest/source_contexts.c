@@ -62,8 +62,8 @@ static void download_context(const struct fc_source_contexts *contexts, const ch
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&context), 0600, false);
     if (err != FC_OK) {
-        fc_rdf_format(problem, size, "this context cannot be downloaded: %s",
-                      error.text[0] ? error.text : fc_err_text(err));
+        fc_rdf_snprintf(problem, size, "this context cannot be downloaded: %s",
+                        error.text[0] ? error.text : fc_err_text(err));
     }
     fc_fetch_destroy(fetch);
     fc_buf_finish(&body);

@@ -7,8 +7,8 @@
 
 #include "node/state/sources/published.h"
 
-enum fc_err fc_source_keys_append(const struct fc_home *home, const char *name, const char *file,
-                                  struct fc_harvest_keys *keys)
+enum fc_err fc_source_keys_load_file(const struct fc_home *home, const char *name, const char *file,
+                                     struct fc_harvest_keys *keys)
 {
     struct fc_buf bytes = {0};
     enum fc_err err = fc_source_keys_read(home, name, file, &bytes);
@@ -31,7 +31,7 @@ enum fc_err fc_source_keys_load(const struct fc_home *home, const struct fc_sour
     struct fc_source *list;
     size_t count;
     *mine = *others = (struct fc_harvest_keys){.count = 0};
-    enum fc_err err = fc_source_keys_append(home, source->name, FC_SOURCE_KEYS, mine);
+    enum fc_err err = fc_source_keys_load_file(home, source->name, FC_SOURCE_KEYS, mine);
     if (err == FC_OK)
         err = fc_source_list(home, &list, &count);
     if (err != FC_OK)
@@ -39,9 +39,10 @@ enum fc_err fc_source_keys_load(const struct fc_home *home, const struct fc_sour
     /* Sources that publish `as` the same participant share a feed. */
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0) {
-            err = fc_source_keys_append(home, list[i].name, FC_SOURCE_KEYS, others);
+            err = fc_source_keys_load_file(home, list[i].name, FC_SOURCE_KEYS, others);
             if (err == FC_OK)
-                err = fc_source_keys_append(home, list[i].name, FC_SOURCE_RESTRICTED_KEYS, others);
+                err =
+                    fc_source_keys_load_file(home, list[i].name, FC_SOURCE_RESTRICTED_KEYS, others);
         }
     fc_harvest_keys_sort(mine);
     fc_harvest_keys_sort(others);

@@ -91,7 +91,7 @@ static void record_digests(struct fc_harvest_work *work)
         is_repeatable ? fc_harvest_memory_digest(&work->publisher, &work->new_keys, NULL) : 0;
     work->state.pages_digest = download->digest;
     /* Note whether the conversion gave any warnings. */
-    work->state.warned = fc_rdf_diagnostics_any(&download->catalogue.odds);
+    work->state.had_warnings = fc_rdf_diagnostics_any(&download->catalogue.odds);
 }
 
 /* Saves the harvest state. A harvest of changes in which entries failed does not advance it, so
@@ -115,7 +115,7 @@ static enum fc_err write_state(struct fc_harvest_work *work)
 
     state->entries =
         counts->fresh + counts->changed + counts->unchanged + counts->elsewhere + counts->failed;
-    state->filtered = work->source->access == FC_SOURCE_FILTERED;
+    state->was_filtered = work->source->access == FC_SOURCE_FILTERED;
     state->published_all = fc_source_publishes_all(work->source);
     if (!work->download.repeated && !work->coverage.changes_only)
         record_digests(work);
@@ -161,7 +161,7 @@ static enum fc_err harvest_public(struct fc_harvest_work *work)
         return err == FC_OK ? fc_crawl_discard(&work->download.crawl) : err;
 
     /* Save the harvester's state as complete only if the feed now matches the whole source. */
-    if (err == FC_OK && work->deletion.kept.count == 0 && !fc_work_is_partial(work) &&
+    if (err == FC_OK && work->deletion.kept.count == 0 && !fc_work_lacks_public_page(work) &&
         !work->coverage.changes_only)
         err = save_harvester_state(work, true);
     if (err == FC_OK)
@@ -197,7 +197,7 @@ static enum fc_err harvest_once(struct fc_harvest_work *work)
      * `risks.is_certain` is set only if those checks ran, and could read the restricted offers. */
     if (err == FC_OK && work->risks.is_certain && !work->options->dry_run &&
         !fc_work_is_incomplete(work))
-        err = fc_restored_source_end(work->home, work->source);
+        err = fc_restored_source_end_checks(work->home, work->source);
     return err;
 }
 
@@ -210,12 +210,12 @@ static void finish_work(struct fc_harvest_work *work)
     fc_private_entries_finish(&work->held_back);
     fc_credential_destroy(work->credential);
     free(work->old_keys.list);
-    free(work->not_public.list);
+    free(work->public_pass_skips.list);
     free(work->other_sources.list);
     fc_ownership_finish(&work->ownership);
     fc_restore_risks_finish(&work->risks);
     fc_restricted_pass_finish(&work->restricted);
-    free(work->not_restricted.list);
+    free(work->restricted_pass_skips.list);
     free(work->new_keys.list);
     free(work->absent.list);
     fc_harvest_state_finish(&work->state);

@@ -62,16 +62,16 @@ static enum fc_err decode_state(struct fc_span file, struct fc_harvest_state *st
                                        .entries = fields[ENTRIES],
                                        .rereads = fields[REREADS],
                                        .unidentified = fields[UNIDENTIFIED],
-                                       .mapping = fields[MAPPING],
+                                       .mapping_version = fields[MAPPING],
                                        .pages_digest = fields[PAGES_DIGEST],
                                        .feed_digest = fields[FEED_DIGEST],
                                        .ownership_digest = fields[OWNERSHIP_DIGEST],
-                                       .refused = fields[REFUSED] != 0,
+                                       .anonymous_refused = fields[REFUSED] != 0,
                                        .published_all = fields[PUBLISHED_ALL] != 0,
-                                       .warned = fields[WARNED] != 0,
+                                       .had_warnings = fields[WARNED] != 0,
                                        .server_clock = fields[SERVER_CLOCK] != 0,
                                        .had_total = fields[HAD_TOTAL] != 0,
-                                       .filtered = fields[FILTERED] != 0};
+                                       .was_filtered = fields[FILTERED] != 0};
     if (!state->records.list || !state->absences.list) {
         fc_harvest_state_finish(state);
         return FC_E_NOMEM;
@@ -107,14 +107,14 @@ enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                      [REREADS] = state->rereads,
                                      [SERVER_CLOCK] = state->server_clock,
                                      [HAD_TOTAL] = state->had_total,
-                                     [FILTERED] = state->filtered,
+                                     [FILTERED] = state->was_filtered,
                                      [UNIDENTIFIED] = state->unidentified,
-                                     [MAPPING] = state->mapping,
+                                     [MAPPING] = state->mapping_version,
                                      [PAGES_DIGEST] = state->pages_digest,
                                      [FEED_DIGEST] = state->feed_digest,
-                                     [WARNED] = state->warned,
+                                     [WARNED] = state->had_warnings,
                                      [OWNERSHIP_DIGEST] = state->ownership_digest,
-                                     [REFUSED] = state->refused,
+                                     [REFUSED] = state->anonymous_refused,
                                      [PUBLISHED_ALL] = state->published_all};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
@@ -164,7 +164,7 @@ static void sort_records(struct fc_inventory_records *records)
         fc_sort_unique(records->list, records->count, sizeof *records->list, by_id_and_key);
 }
 
-void fc_harvest_state_prepare(struct fc_inventory *inventory)
+void fc_harvest_state_sort_inventory(struct fc_inventory *inventory)
 {
     sort_records(&inventory->records);
     sort_records(&inventory->deleted);

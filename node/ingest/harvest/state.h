@@ -44,7 +44,7 @@ struct fc_harvest_state { /* all zero is empty */
     uint64_t unidentified;
     /* A hash of the release and code lists that converted the last complete harvest, or 0 if there
      * has been none. */
-    uint64_t mapping;
+    uint64_t mapping_version;
     /* Digests of the last complete harvest's pages, and of the entries that it left in the feed.
      * While both still match, the pages need not be converted again. A `feed_digest` of 0 never
      * matches. */
@@ -53,15 +53,15 @@ struct fc_harvest_state { /* all zero is empty */
      * (fc_ownership_digest). It is 0 if unknown. */
     uint64_t ownership_digest;
     /* The last crawl without the source's token or password got a 403 that gave no reason. */
-    bool refused;
+    bool anonymous_refused;
     /* The last harvest made everything public that the token or password can read. */
     bool published_all;
-    bool warned;       /* converting the last complete harvest's pages gave warnings */
+    bool had_warnings; /* converting the last complete harvest's pages gave warnings */
     bool server_clock; /* `since_ms` is by the server's clock */
     bool had_total;    /* the last complete harvest announced a total */
     /* The last harvest made public only what the source also shows without them
      * (FC_SOURCE_FILTERED). */
-    bool filtered;
+    bool was_filtered;
 };
 
 /* A missing or damaged file reads as empty. Returns file errors. */
@@ -76,7 +76,7 @@ const struct fc_absence *fc_harvest_state_find_absence(const struct fc_harvest_s
                                                        const struct fc_hash *key);
 
 /* Sorts the inventory's lists and removes duplicates, as the functions below require. */
-void fc_harvest_state_prepare(struct fc_inventory *inventory);
+void fc_harvest_state_sort_inventory(struct fc_inventory *inventory);
 
 /* The number of distinct records in the inventory, deleted ones included. */
 uint64_t fc_harvest_state_count_listed(const struct fc_inventory *inventory);

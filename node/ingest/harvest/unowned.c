@@ -69,7 +69,7 @@ static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *ent
     struct fc_hash host;
     if (fc_harvest_keys_have(search->own, key_hash) ||
         fc_harvest_keys_have(search->others, key_hash) || fc_part_is(entry->entry.key) ||
-        fc_own_row_is(entry))
+        fc_entry_is_register_row(entry))
         return FC_OK;
 
     enum fc_err err = hash_host(entry->entry.key, &host);
@@ -122,7 +122,8 @@ static enum fc_err read_undecided(struct scan *scan)
         const struct fc_source *other = &sources[i];
         if (other->restored.needs_check && strcmp(other->name, source->name) != 0 &&
             strcmp(other->as, source->as) == 0)
-            err = fc_source_keys_append(home, other->name, FC_SOURCE_BACKUP_KEYS, &scan->undecided);
+            err = fc_source_keys_load_file(home, other->name, FC_SOURCE_BACKUP_KEYS,
+                                           &scan->undecided);
     }
     fc_harvest_keys_sort(&scan->undecided);
     free(sources);
@@ -142,7 +143,7 @@ static enum fc_err find_unowned(struct scan *scan)
     return fc_buf_check(&scan->lines);
 }
 
-enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)
+enum fc_err fc_unowned_write_list(const struct fc_unowned *search, uint64_t *count)
 {
     struct scan scan = {.search = search};
     char *path = fc_source_path(search->publisher->home, search->source->name, "unowned");

@@ -27,12 +27,12 @@ struct fc_harvest_work {
     /* The source's public keys before and after this harvest, the keys that it no longer lists, and
      * the keys of the feed's other sources. */
     struct fc_harvest_keys old_keys, new_keys, absent, other_sources;
-    struct fc_harvest_keys not_public;     /* keys that the public pass leaves alone */
-    struct fc_harvest_keys not_restricted; /* keys that the restricted pass leaves alone */
-    struct fc_harvest_state state;         /* what is carried from harvest to harvest */
-    struct fc_coverage coverage;           /* how much of the source `download` has read */
-    struct fc_deletion_result deletion;    /* what became of the missing public entries */
-    struct fc_private_entries held_back;   /* what only the credential sees */
+    struct fc_harvest_keys public_pass_skips;     /* keys that the public pass leaves alone */
+    struct fc_harvest_keys restricted_pass_skips; /* keys that the restricted pass leaves alone */
+    struct fc_harvest_state state;                /* what is carried from harvest to harvest */
+    struct fc_coverage coverage;                  /* how much of the source `download` has read */
+    struct fc_deletion_result deletion;           /* what became of the missing public entries */
+    struct fc_private_entries held_back;          /* what only the credential sees */
     struct fc_restricted_pass restricted;
     struct fc_ownership ownership; /* which keys the source may write */
     struct fc_restore_risks risks; /* set if the source was restored from a backup */
@@ -52,7 +52,7 @@ struct fc_harvest_work {
 
 /* Whether a page of the public crawl is missing: its download failed, or the other pages show that
  * they are only a part of the catalogue. */
-static inline bool fc_work_is_partial(const struct fc_harvest_work *work)
+static inline bool fc_work_lacks_public_page(const struct fc_harvest_work *work)
 {
     return work->download.crawl.missing[0] || work->download.catalogue.pages.part;
 }
@@ -60,7 +60,7 @@ static inline bool fc_work_is_partial(const struct fc_harvest_work *work)
 /* Whether a page or a record could not be read, with or without the credential. */
 static inline bool fc_work_is_incomplete(const struct fc_harvest_work *work)
 {
-    return fc_work_is_partial(work) || work->private_crawl_error.text[0] ||
+    return fc_work_lacks_public_page(work) || work->private_crawl_error.text[0] ||
            work->restricted.group_unusable ||
            (work->restricted.crawled && work->restricted.crawl.coverage.partial);
 }

@@ -18,7 +18,8 @@ static bool is_refusal_certain(const struct fc_harvest_work *work)
 {
     const enum fc_crawl_refusal refusal = work->download.crawl.refusal;
     return refusal == FC_REFUSAL_LOGIN ||
-           (refusal == FC_REFUSAL_FORBIDDEN && (work->state.refused || work->state.published_all));
+           (refusal == FC_REFUSAL_FORBIDDEN &&
+            (work->state.anonymous_refused || work->state.published_all));
 }
 
 static enum fc_err explain_refusal(struct fc_harvest_work *work)
@@ -37,9 +38,9 @@ static enum fc_err remember_refusal(struct fc_harvest_work *work, enum fc_err cr
 {
     const bool refused =
         crawl_err == FC_E_DENIED && work->download.crawl.refusal == FC_REFUSAL_FORBIDDEN;
-    if (refused == work->state.refused || work->options->dry_run)
+    if (refused == work->state.anonymous_refused || work->options->dry_run)
         return FC_OK;
-    work->state.refused = refused;
+    work->state.anonymous_refused = refused;
     return fc_harvest_state_write(work->download.folder, FC_HARVEST_STATE_FILE, &work->state);
 }
 
@@ -76,7 +77,7 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
     if (!fc_source_group(work->source))
         fc_private_crawl_finish(&work->restricted.crawl);
     else if (err != FC_OK)
-        fc_restricted_pass_conceal(&work->restricted, &work->options->reporter, err, &error);
+        fc_restricted_pass_redact_error(&work->restricted, &work->options->reporter, err, &error);
     else
         work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
 
@@ -96,7 +97,7 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
         work->saw_all_public = requires_credential;
     else
         work->saw_all_public =
-            !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&download->catalogue);
+            !fc_work_lacks_public_page(work) && !fc_catalogue_has_gaps(&download->catalogue);
     return FC_OK;
 }
 
@@ -111,7 +112,7 @@ enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated)
     const bool keeps_report =
         work->options->scheduled && !work->download.ignore_cache && work->source->failures == 0;
     enum fc_err err = fc_work_open_publisher(work);
-    *repeated = err == FC_OK && (!work->state.warned || keeps_report) &&
+    *repeated = err == FC_OK && (!work->state.had_warnings || keeps_report) &&
                 fc_harvest_memory_digest(&work->publisher, &work->old_keys, &work->other_sources) ==
                     work->state.feed_digest;
     return err;
@@ -179,7 +180,7 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
         err = fc_source_upgrade_kind(work->home, work->source, work->credential,
                                      work->options->dry_run);
     if (err == FC_OK)
-        err = fc_private_entries_check_cache(work->download.folder, filtered);
+        err = fc_private_entries_set_cache_mode(work->download.folder, filtered);
     if (err != FC_OK)
         return err;
 

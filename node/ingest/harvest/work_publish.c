@@ -50,18 +50,18 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
     const struct fc_harvester *harvester = work->download.harvester;
     enum fc_err (*const import_entries)(const struct fc_harvest *, const struct fc_rdf *,
                                         struct fc_harvest_counts *) =
-        harvester->publishes_documents ? fc_signed_run : fc_harvest_run;
+        harvester->publishes_documents ? fc_signed_documents_publish : fc_harvest_run;
     const struct fc_harvest_options *options = work->options;
     /* The import may write the source's keys (`mine`) and new ones, but not `others`. It puts the
      * source's new key list in `now`. `part` says that undelivered entries may still exist. */
     struct fc_harvest harvest = {
         .publisher = &work->publisher,
         .mine = &work->old_keys,
-        .others = &work->not_public,
+        .others = &work->public_pass_skips,
         .now = &work->new_keys,
         .absent = &work->absent,
         .keep = true, /* only the deletion rule deletes */
-        .part = fc_work_is_partial(work) || work->coverage.changes_only,
+        .part = fc_work_lacks_public_page(work) || work->coverage.changes_only,
         .dry_run = options->dry_run,
         .limited = options->limited,
         .percent = options->percent,
@@ -105,7 +105,7 @@ static enum fc_err list_unowned(struct fc_harvest_work *work)
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&own, &work->ownership.foreign);
     if (err == FC_OK)
-        err = fc_unowned_list(&search, &work->unowned);
+        err = fc_unowned_write_list(&search, &work->unowned);
     free(own.list);
     return err;
 }
@@ -139,7 +139,7 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
     /* If the anonymous crawl may have skipped records (`coverage.doubt`), an entry may only seem
      * private. It is then withdrawn only if an earlier harvest missed it too, or if this is the
      * first harvest that separates public from private records. */
-    bool certain = !work->coverage.doubt[0] || !work->state.filtered;
+    bool certain = !work->coverage.doubt[0] || !work->state.was_filtered;
     struct fc_harvest_names names = {0};
     struct fc_harvest_keys keys = {0};
     enum fc_err err = FC_OK;
@@ -202,7 +202,8 @@ static enum fc_err check_restored(struct fc_harvest_work *work,
     enum fc_err err = fc_restore_risks_find(request, &work->ownership, &work->risks);
     if (err != FC_OK || work->options->dry_run)
         return err;
-    err = fc_restored_source_decide(work->home, work->source, &work->risks, &work->ownership);
+    err = fc_restored_source_pause_or_resume(work->home, work->source, &work->risks,
+                                             &work->ownership);
     work->was_paused = err == FC_OK && work->source->restored.pause_reason[0];
     if (!work->was_paused)
         return err;
@@ -221,9 +222,10 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
         .group_records = pass->crawled ? pass->crawl.download.catalogue.rdf : NULL,
         .hidden = &work->held_back.hidden,
         .other_sources = &work->other_sources,
-        .has_documents = work->download.harvester->publishes_documents,
+        .has_signed_documents = work->download.harvester->publishes_documents,
         /* A state has no mapping version until a harvest has read all pages. */
-        .is_first = work->state.mapping == 0 && pass->crawl.state.mapping == 0,
+        .is_first_harvest =
+            work->state.mapping_version == 0 && pass->crawl.state.mapping_version == 0,
         .takes_over = work->options->takes_over,
         .own_public = &work->old_keys,
         .own_restricted = &pass->own_keys};
@@ -246,14 +248,15 @@ static enum fc_err prepare_passes(struct fc_harvest_work *work)
     if (err == FC_OK && !work->download.repeated)
         err = decide_ownership(work);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&work->not_public, &work->other_sources);
+        err = fc_harvest_keys_merge(&work->public_pass_skips, &work->other_sources);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&work->not_public, &work->ownership.foreign);
+        err = fc_harvest_keys_merge(&work->public_pass_skips, &work->ownership.foreign);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&work->not_restricted, &work->not_public);
+        err = fc_harvest_keys_merge(&work->restricted_pass_skips, &work->public_pass_skips);
     if (err != FC_OK)
         return err;
-    return fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->not_public);
+    return fc_restricted_pass_prepare(&work->restricted, &work->publisher,
+                                      &work->public_pass_skips);
 }
 
 enum fc_err fc_work_publish(struct fc_harvest_work *work)
@@ -302,17 +305,19 @@ enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
     const struct fc_harvest_counts *restricted = &work->restricted.counts;
     struct fc_harvest_counts *total = &work->report.counts;
     const struct fc_harvest plan = {.publisher = &work->publisher,
-                                    .others = &work->not_restricted,
-                                    .part = fc_work_is_partial(work) || work->coverage.changes_only,
+                                    .others = &work->restricted_pass_skips,
+                                    .part = fc_work_lacks_public_page(work) ||
+                                            work->coverage.changes_only,
                                     .dry_run = work->options->dry_run,
                                     .limited = work->options->limited,
                                     .percent = work->options->percent,
                                     .deletes_max = work->options->deletes_max};
 
     /* The restricted pass must also skip every key that is public, in the source or in the feed. */
-    enum fc_err err = fc_harvest_keys_merge(&work->not_restricted, &work->held_back.public_keys);
+    enum fc_err err =
+        fc_harvest_keys_merge(&work->restricted_pass_skips, &work->held_back.public_keys);
     if (err == FC_OK)
-        err = fc_harvest_keys_merge(&work->not_restricted,
+        err = fc_harvest_keys_merge(&work->restricted_pass_skips,
                                     work->nothing_public ? &work->old_keys : &work->new_keys);
     if (err == FC_OK)
         err = fc_restricted_pass_run(&work->restricted, &plan);

@@ -94,7 +94,7 @@ static void explain_problem(struct fc_harvest_work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
     if (work->restricted.group_unusable)
-        (void)fc_restricted_pass_problem(&work->restricted, &work->error);
+        (void)fc_restricted_pass_describe_problem(&work->restricted, &work->error);
     else if (work->nothing_public && (!work->restricted.crawled || work->old_keys.count > 0))
         fc_error_set(
             &work->error, FC_OK,
@@ -128,7 +128,7 @@ static void explain_problem(struct fc_harvest_work *work)
             &work->error, FC_OK,
             "its public entries are published, but it is unknown which entries are held back: %s",
             work->private_crawl_error.text);
-    else if (!fc_restricted_pass_problem(&work->restricted, &work->error))
+    else if (!fc_restricted_pass_describe_problem(&work->restricted, &work->error))
         fc_error_clear(&work->error);
 }
 
@@ -218,7 +218,7 @@ enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts
     const bool dry_run = work->options->dry_run;
     /* If the server sent the same pages again, they were not converted, so their warnings are only
      * in the last report. Treat the source as unchanged, which keeps that report. */
-    if (err == FC_OK && work->download.repeated && work->state.warned)
+    if (err == FC_OK && work->download.repeated && work->state.had_warnings)
         work->download.crawl.unchanged = true;
     if (!work->download.crawl.unchanged)
         set_counts(work);

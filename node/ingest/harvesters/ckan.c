@@ -162,7 +162,7 @@ static bool is_of_other_organisation(struct fc_json_map *map, const struct reque
         return false;
     const char *quoted = strchr(request->filter, '"');
     bool is_only_clause = strchr(quoted + 1, '"') == request->filter + strlen(request->filter) - 1;
-    return is_only_clause && strcmp(quoted, fc_json_map_format(map, "\"%s\"", name)) != 0;
+    return is_only_clause && strcmp(quoted, fc_json_map_sprintf(map, "\"%s\"", name)) != 0;
 }
 
 static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_source_page *page,

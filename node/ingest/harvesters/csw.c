@@ -108,7 +108,7 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
                             response};
     /* The steps before FC_CSW_PAGE ask only for counts or capabilities. */
     bool has_records = request.step >= FC_CSW_PAGE;
-    fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
+    fc_rdf_snprintf(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
     if (has_records && schema != FC_CSW_DCAT)
         response->record = page->link_sink ? list_record : add_record;
     response->ctx = &reader;
@@ -171,7 +171,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 
     /* Warn about a record that the server cannot send in any schema. */
     if (transition.skips) {
-        fc_rdf_format(text, sizeof text, "record %u of the list", request.start);
+        fc_rdf_snprintf(text, sizeof text, "record %u of the list", request.start);
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(text),
                                      fc_span_str(problem));
     }

@@ -119,7 +119,7 @@ static void add_filter(struct fc_buf *url, const struct fc_csw_request *request)
     char day[FC_DATE_TEXT_BYTES], filter[400];
     bool iso = request->schema == FC_CSW_ISO19139;
     fc_time_text((int64_t)request->since_day * 24 * 60 * 60, day);
-    fc_rdf_format(
+    fc_rdf_snprintf(
         filter, sizeof filter,
         "<Filter xmlns=\"http://www.opengis.net/ogc\" xmlns:%s><PropertyIsGreaterThanOrEqualTo>"
         "<PropertyName>%s</PropertyName><Literal>%.10s</Literal>"

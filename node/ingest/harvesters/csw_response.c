@@ -90,8 +90,8 @@ static enum fc_err on_element(void *ctx, const struct fc_xml_node *node)
         /* The commas separate alternatives: the exception's text element, its own text, or its
          * code. */
         const char *text = fc_xml_text(node, "*/ExceptionText,*,*/@exceptionCode");
-        fc_rdf_format(response->problem, sizeof response->problem, "the server reports \"%.*s\"",
-                      (int)strcspn(text, "\r\n"), text);
+        fc_rdf_snprintf(response->problem, sizeof response->problem, "the server reports \"%.*s\"",
+                        (int)strcspn(text, "\r\n"), text);
     } else {
         return response->record(response->ctx, node);
     }
@@ -107,17 +107,17 @@ enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *r
     struct fc_error error = {0};
     response->kind = fc_csw_response_kind(bytes);
     if (response->kind == FC_CSW_IS_OTHER) {
-        fc_rdf_format(response->problem, sizeof response->problem, "it is not a CSW response");
+        fc_rdf_snprintf(response->problem, sizeof response->problem, "it is not a CSW response");
         return FC_OK;
     }
     enum fc_err err =
         fc_xml_records_read(bytes, &records, diagnostics ? diagnostics : &ignored, &error);
     fc_rdf_diagnostics_finish(&ignored);
     if (err == FC_E_FORMAT) {
-        fc_rdf_format(response->problem, sizeof response->problem, "line %u: %s", error.line,
-                      error.text);
+        fc_rdf_snprintf(response->problem, sizeof response->problem, "line %u: %s", error.line,
+                        error.text);
     } else if (response->kind == FC_CSW_IS_RECORDS && !response->has_results) {
-        fc_rdf_format(response->problem, sizeof response->problem, "it has no SearchResults");
+        fc_rdf_snprintf(response->problem, sizeof response->problem, "it has no SearchResults");
     }
     return err == FC_E_FORMAT ? FC_OK : err;
 }

@@ -304,8 +304,9 @@ static void report_other_data_spaces(struct fc_catalogue *catalogue,
             fc_span_eq(data_space_of(listed.base), data_space_of(chosen->base)))
             continue;
         const struct fc_span path = path_of(listed.base);
-        fc_rdf_format(text, sizeof text, "the data space at %.*s, which needs a source of its own",
-                      (int)path.len, (const char *)path.data);
+        fc_rdf_snprintf(text, sizeof text,
+                        "the data space at %.*s, which needs a source of its own", (int)path.len,
+                        (const char *)path.data);
         fc_catalogue_report_omission(catalogue, text);
     }
 }

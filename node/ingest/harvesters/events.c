@@ -140,7 +140,7 @@ static void report_invalid(void *ctx, const char *id, const char *iri, const cha
 
 static enum fc_err add_document(void *ctx, const char *id, struct fc_span bytes)
 {
-    return fc_signed_add(ctx, place_of(id), bytes);
+    return fc_signed_documents_add(ctx, place_of(id), bytes);
 }
 
 static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -173,7 +173,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     err = fc_ces_pointer_check(&pointer, page->body, error);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_FORMAT;
-    return fc_signed_add(catalogue, page->url, page->body);
+    return fc_signed_documents_add(catalogue, page->url, page->body);
 }
 
 const struct fc_harvester fc_events_harvester = {.name = "events",

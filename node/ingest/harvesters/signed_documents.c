@@ -7,7 +7,8 @@
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/existing_entries.h"
 
-enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, struct fc_span bytes)
+enum fc_err fc_signed_documents_add(struct fc_catalogue *catalogue, const char *place,
+                                    struct fc_span bytes)
 {
     struct fc_document document = {0};
     struct fc_error error = {0};
@@ -152,8 +153,8 @@ static enum fc_err keep_earlier_keys(struct publish_run *run)
     return err;
 }
 
-enum fc_err fc_signed_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
-                          struct fc_harvest_counts *counts)
+enum fc_err fc_signed_documents_publish(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
+                                        struct fc_harvest_counts *counts)
 {
     struct publish_run run = {.harvest = harvest, .counts = counts};
     const struct fc_publisher *publisher = harvest->publisher;

@@ -252,8 +252,9 @@ void fc_harvest_memory_note_unchanged(struct fc_harvest_memory *cache,
     cache->dirty = true;
 }
 
-enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *cache, const struct fc_hash *key_hash,
-                                  const struct fc_dcat_source *source)
+enum fc_err fc_harvest_memory_note_publishing(struct fc_harvest_memory *cache,
+                                              const struct fc_hash *key_hash,
+                                              const struct fc_dcat_source *source)
 {
     const struct row row = {
         .key = shorten(key_hash), .statements = shorten(&source->statements), .work = source->work};

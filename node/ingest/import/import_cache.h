@@ -39,9 +39,9 @@ void fc_harvest_memory_note_unchanged(struct fc_harvest_memory *cache,
                                       const struct fc_dcat_source *source);
 
 /* Records that a document is being published. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *cache,
-                                              const struct fc_hash *key_hash,
-                                              const struct fc_dcat_source *source);
+FC_MUST_USE enum fc_err fc_harvest_memory_note_publishing(struct fc_harvest_memory *cache,
+                                                          const struct fc_hash *key_hash,
+                                                          const struct fc_dcat_source *source);
 
 /* Records the feed version in which a document was published. The sending thread may call this
  * while the importing thread uses the cache. Fails only with FC_E_NOMEM. */

@@ -165,7 +165,7 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
     }
     /* Only a document that went through read_ahead has an attachment, and thus a valid `source`. */
     if (err == FC_OK && run->memory && compared->attachment)
-        err = fc_harvest_memory_put(run->memory, &key_hash, &prepared->source);
+        err = fc_harvest_memory_note_publishing(run->memory, &key_hash, &prepared->source);
     if (err != FC_OK)
         return err;
     return fc_harvesting_note(run, &key_hash);

@@ -180,7 +180,7 @@ static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
 
     (void)snprintf(text, sizeof text, "%.*s", (int)key.len, (const char *)key.data);
     const enum fc_err err = get_current(run, text, &document);
-    const bool from_sheet = err == FC_OK && fc_sheet_is_origin_of(fc_buf_span(&document));
+    const bool from_sheet = err == FC_OK && fc_sheet_created_document(fc_buf_span(&document));
     fc_buf_finish(&document);
     if (from_sheet && newer && run->plan->limited && !run->plan->keep)
         report_newer(run, text);
@@ -280,7 +280,7 @@ static enum fc_err read_files(struct run *run)
                                            .ctx = run,
                                            .fault = on_refused};
     if (!options.base)
-        options.base = fc_sheet_base(&run->publisher->participant, base);
+        options.base = fc_sheet_key_base(&run->publisher->participant, base);
     options.audience_stated = fc_audience_is_set(&run->publisher->audience);
     options.publisher = run->publisher->name;
     options.participant = &run->publisher->participant;
@@ -345,7 +345,7 @@ static void check_files(const struct fc_sheet_import *import, struct fc_sheet_re
     if (result->restricted[0]) {
         result->end = FC_SHEET_NEEDS_AUDIENCE;
     } else if (!invalid && run.plan->limited && !fc_harvest_may_delete(run.plan, &result->counts)) {
-        result->end = FC_SHEET_TOO_MANY_GONE;
+        result->end = FC_SHEET_TOO_MANY_DELETIONS;
     } else {
         /* The second pass counts everything again. If the files are invalid, it only reports their
          * problems. */

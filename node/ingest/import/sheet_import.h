@@ -33,7 +33,7 @@ enum fc_sheet_end {
     FC_SHEET_UNREADABLE, /* a file cannot be read; its problems say why */
     /* Nothing was changed, because the files have a restricted offer and no audience was given. */
     FC_SHEET_NEEDS_AUDIENCE,
-    FC_SHEET_TOO_MANY_GONE, /* nothing was changed, because of the deletion limit */
+    FC_SHEET_TOO_MANY_DELETIONS, /* nothing was changed, because of the deletion limit */
 };
 
 struct fc_sheet_result {

@@ -5,7 +5,7 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-bool fc_own_row_is(const struct fc_message_entry *entry)
+bool fc_entry_is_register_row(const struct fc_message_entry *entry)
 {
     return fc_span_eq(entry->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
 }
@@ -37,7 +37,8 @@ static int compare_keys(const void *a, const void *b)
 enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
                              const struct fc_hash *participant)
 {
-    const struct fc_client_documents wanted = {participant, fc_own_row_is, rows, add_row};
+    const struct fc_client_documents wanted = {participant, fc_entry_is_register_row, rows,
+                                               add_row};
     *rows = (struct fc_own_rows){0};
     const enum fc_err err = fc_client_documents(client, &wanted);
     rows->count = fc_sort_unique(rows->items, rows->count, sizeof *rows->items, compare_keys);
@@ -82,7 +83,7 @@ const char *fc_own_row_state_name(enum fc_own_row_state state)
     return names[state];
 }
 
-bool fc_own_row_counts(const struct fc_own_row *own, uint64_t now_ms)
+bool fc_own_row_can_attest(const struct fc_own_row *own, uint64_t now_ms)
 {
     const enum fc_own_row_state state = fc_own_row_state(own, now_ms);
     return state == FC_ROW_VALID || state == FC_ROW_NOT_YET;

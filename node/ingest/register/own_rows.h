@@ -18,7 +18,7 @@ struct fc_own_rows {          /* all zero is empty */
     struct fc_arena arena;
 };
 
-bool fc_own_row_is(const struct fc_message_entry *entry); /* by its media type */
+bool fc_entry_is_register_row(const struct fc_message_entry *entry); /* by its media type */
 
 /* Loads a participant's rows. Returns the node's errors or FC_E_NOMEM. Finish `rows` in any
  * case. */
@@ -40,7 +40,7 @@ enum fc_own_row_state fc_own_row_state(const struct fc_own_row *own, uint64_t no
 const char *fc_own_row_state_name(enum fc_own_row_state state);
 
 /* Whether the row attests something now or later, provided that the governors trust its issuer. */
-bool fc_own_row_counts(const struct fc_own_row *own, uint64_t now_ms);
+bool fc_own_row_can_attest(const struct fc_own_row *own, uint64_t now_ms);
 
 /* Adds a row to a batch, which reports problems under the row's key. Returns the errors of
  * fc_batch_add_read. */

@@ -219,7 +219,7 @@ static enum fc_err plan_line(struct run *run, struct plan *plan)
         return FC_OK;
     const struct fc_own_row *old = fc_own_rows_find(&run->published, row->key);
     if (plan->line->failed) {
-        if (old && fc_own_row_counts(old, run->import->now_ms))
+        if (old && fc_own_row_can_attest(old, run->import->now_ms))
             fc_register_sheet_report(
                 &run->sheet, place_of(plan, FC_REGISTER_COLUMNS), FC_REGISTER_WARNING, "kept_row",
                 "the row has an error, so %s still counts as it was published", row->key);
@@ -317,7 +317,7 @@ static void report_absent(const struct run *run, const struct fc_own_row *own)
     const struct fc_register_import *import = run->import;
     const struct fc_register_row *row = &own->row;
     const char *name = row->service ? row->service : row->number;
-    if (!fc_own_row_counts(own, import->now_ms) || plan_of(run, row->key) ||
+    if (!fc_own_row_can_attest(own, import->now_ms) || plan_of(run, row->key) ||
         (import->options.scheme && !fc_register_sheet_covers(import->options.scheme, row->scheme)))
         return;
     fc_register_sheet_report(&run->sheet, whole_file, FC_REGISTER_WARNING, "absent_row",

@@ -159,7 +159,7 @@ static enum fc_err update_application(const struct update_context *update,
         if (err != FC_OK)
             return err;
         hosting->state = FC_HOSTING_ADMITTED;
-    } else if (fc_declines_reject(&progress.declines, &current->charter)) {
+    } else if (fc_declines_prevent_admission(&progress.declines, &current->charter)) {
         discard_keys(update->home, hosting);
         hosting->state = FC_HOSTING_DECLINED;
     } else if (progress.signatures > hosting->signatures) {

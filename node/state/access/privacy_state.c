@@ -26,7 +26,7 @@ static bool parse(const struct fc_json_value *value, struct fc_privacy_state *ou
     read_hash(value, "on_record", &out->last_on.record);
     read_hash(value, "public_charter", &out->public_charter);
     return fc_json_get_uint(value, "on_serial", &out->last_on.serial) == FC_OK && epoch &&
-           fc_unhex(epoch, (uint8_t *)&out->epoch, sizeof out->epoch) == FC_OK;
+           fc_unhex(epoch, (uint8_t *)&out->store_epoch, sizeof out->store_epoch) == FC_OK;
 }
 
 bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *out)
@@ -43,9 +43,9 @@ bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *
 
 enum fc_err fc_privacy_state_save(const struct fc_home *home, const struct fc_privacy_state *state)
 {
-    char epoch[2 * sizeof state->epoch + 1];
+    char epoch[2 * sizeof state->store_epoch + 1];
     struct fc_json *json = fc_json_create();
-    fc_hex((const uint8_t *)&state->epoch, sizeof state->epoch, epoch);
+    fc_hex((const uint8_t *)&state->store_epoch, sizeof state->store_epoch, epoch);
     fc_json_object(json, NULL);
     fc_json_uint(json, "on_serial", state->last_on.serial);
     fc_json_uint(json, "on_version", state->last_on.version);

@@ -24,7 +24,7 @@ struct fc_privacy_state {
     bool awaiting_sync;
     /* Identifies the store that this state was saved for. A store draws this random number when it
      * is created, restored or repaired, so a mismatch shows that it may have been replaced. */
-    uint64_t epoch;
+    uint64_t store_epoch;
     /* Whether the governors' rule makes the federation private. This and `setting` are saved so
      * that `fedcat status` can show them. */
     bool rule_on;                   /* the governors' rule makes the federation private */

@@ -56,7 +56,7 @@ static enum fc_rdf_syntax guess_syntax(const char *path, struct fc_span text)
 {
     char name[NAME_MAX + 1];
     const char *slash = strrchr(path, '/');
-    fc_rdf_format(name, sizeof name, "%s", slash ? slash + 1 : path);
+    fc_rdf_snprintf(name, sizeof name, "%s", slash ? slash + 1 : path);
     char *dot = strrchr(name, '.');
     if (dot && strcasecmp(dot, ".gz") == 0)
         *dot = 0;
@@ -146,12 +146,12 @@ static void record_first_warning(struct fc_thesaurus_files *files, const char *p
         if (first->count == 0)
             continue;
         if (first->line)
-            fc_rdf_format(place, sizeof place, "line %u: ", first->line);
+            fc_rdf_snprintf(place, sizeof place, "line %u: ", first->line);
         fc_rdf_diagnostic_format((enum fc_rdf_diagnostic_kind)kind, fc_span_str(first->text),
                                  fc_span_str(first->instead), problem, sizeof problem);
-        fc_rdf_format(files->warning, sizeof files->warning,
-                      "thesauri: %s: %s%s (values repaired or skipped in this file: %" PRIu64 ")",
-                      path, place, problem, values);
+        fc_rdf_snprintf(files->warning, sizeof files->warning,
+                        "thesauri: %s: %s%s (values repaired or skipped in this file: %" PRIu64 ")",
+                        path, place, problem, values);
     }
 }
 
@@ -179,7 +179,7 @@ static enum fc_err parse_rdf(struct fc_thesaurus_files *files, const char *path,
 
     char place[32] = "";
     if (error.line)
-        fc_rdf_format(place, sizeof place, "line %u: ", error.line);
+        fc_rdf_snprintf(place, sizeof place, "line %u: ", error.line);
     /* The parser's messages have the form "problem" or "problem: remedy". */
     bool has_remedy = strstr(error.text, ": ") != NULL;
     return fail(files, err, path, "%s%s%s", place, error.text[0] ? error.text : fc_err_text(err),
@@ -221,23 +221,23 @@ static void summarise(struct fc_thesaurus_files *files)
     for (int i = 0; i <= FC_LABEL_UNTAGGED; i++) {
         size_t len = strlen(languages);
         if (counts.languages & 1u << i) {
-            fc_rdf_format(languages + len, sizeof languages - len, "%s%s", len ? " " : "",
-                          i == FC_LABEL_UNTAGGED ? "untagged" : fc_stem_language_code(i));
+            fc_rdf_snprintf(languages + len, sizeof languages - len, "%s%s", len ? " " : "",
+                            i == FC_LABEL_UNTAGGED ? "untagged" : fc_stem_language_code(i));
         }
     }
     if (counts.unsupported || counts.unsearchable) {
-        fc_rdf_format(skipped, sizeof skipped,
-                      "; skipped labels: %" PRIu32 " in unsupported languages, %" PRIu32
-                      " too long or without a searchable word",
-                      counts.unsupported, counts.unsearchable);
+        fc_rdf_snprintf(skipped, sizeof skipped,
+                        "; skipped labels: %" PRIu32 " in unsupported languages, %" PRIu32
+                        " too long or without a searchable word",
+                        counts.unsupported, counts.unsearchable);
     }
 
-    fc_rdf_format(files->summary, sizeof files->summary,
-                  "thesauri: loaded %" PRIu32 " concept%s with %" PRIu32
-                  " label%s (%s) from %" PRIu32 " file%s, %.1f MiB%s",
-                  counts.concepts, counts.concepts == 1 ? "" : "s", counts.labels,
-                  counts.labels == 1 ? "" : "s", languages, files->count,
-                  files->count == 1 ? "" : "s", (double)counts.bytes / (1024 * 1024), skipped);
+    fc_rdf_snprintf(files->summary, sizeof files->summary,
+                    "thesauri: loaded %" PRIu32 " concept%s with %" PRIu32
+                    " label%s (%s) from %" PRIu32 " file%s, %.1f MiB%s",
+                    counts.concepts, counts.concepts == 1 ? "" : "s", counts.labels,
+                    counts.labels == 1 ? "" : "s", languages, files->count,
+                    files->count == 1 ? "" : "s", (double)counts.bytes / (1024 * 1024), skipped);
 }
 
 enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
@@ -256,10 +256,10 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
         if (err == FC_OK)
             labels = fc_skos_prune(rdf);
         if (err == FC_OK && labels == before && !files->warning[0]) {
-            fc_rdf_format(files->warning, sizeof files->warning,
-                          "thesauri: %s has no SKOS labels (skos:prefLabel, skos:altLabel or "
-                          "SKOS-XL), so it is not needed",
-                          files->paths[i]);
+            fc_rdf_snprintf(files->warning, sizeof files->warning,
+                            "thesauri: %s has no SKOS labels (skos:prefLabel, skos:altLabel or "
+                            "SKOS-XL), so it is not needed",
+                            files->paths[i]);
         }
     }
 

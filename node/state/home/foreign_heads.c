@@ -3,8 +3,8 @@
 #include "node/state/home/marks.h"
 #include "store/core/ledger/imposed.h"
 
-bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *replica,
-                            const struct fc_hash *participant)
+bool fc_foreign_heads_prevent_signing(const struct fc_home *home, struct fc_replica *replica,
+                                      const struct fc_hash *participant)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     struct fc_participant owner;

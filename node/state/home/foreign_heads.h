@@ -15,8 +15,8 @@
 
 /* Whether signing is blocked: the feed ends in a foreign head that has not been adopted, and the
  * participant now has another key. If `home` is NULL, no head counts as adopted. */
-bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *replica,
-                            const struct fc_hash *participant);
+bool fc_foreign_heads_prevent_signing(const struct fc_home *home, struct fc_replica *replica,
+                                      const struct fc_hash *participant);
 
 /* Lets the owner sign on top of the heads of all keys imposed so far. Returns the errors of
  * fc_mark_set. */

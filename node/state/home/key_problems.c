@@ -136,7 +136,7 @@ static enum fc_key_reason diagnose(const struct fc_home *home, struct fc_replica
         return fc_ledger_imposes(fc_replica_ledger(replica), certificate) ? FC_KEY_REASON_IMPOSED
                                                                           : FC_KEY_REASON_REPLACED;
     }
-    if (fc_foreign_heads_block(home, replica, &local->owner.id))
+    if (fc_foreign_heads_prevent_signing(home, replica, &local->owner.id))
         return FC_KEY_REASON_IMPOSED;
     if (local->owner.contested)
         return FC_KEY_REASON_CONTESTED;

@@ -17,7 +17,7 @@ struct draft {
     uint32_t valid_count;
 };
 
-bool fc_drafts_is_open(const struct fc_ledger *ledger, const struct fc_record *record)
+bool fc_drafts_is_next_charter(const struct fc_ledger *ledger, const struct fc_record *record)
 {
     const struct fc_held *current = fc_ledger_charter(ledger, NULL);
     struct fc_charter charter;
@@ -60,7 +60,7 @@ static enum fc_err parse_draft(const struct fc_ledger *ledger, struct fc_span by
         return FC_E_FORMAT;
     if (!first_charter || !fc_hash_eq(&draft->record->federation, &first_charter->record.hash))
         return FC_E_FEDERATION;
-    return fc_drafts_is_open(ledger, draft->record) ? FC_OK : FC_E_STALE;
+    return fc_drafts_is_next_charter(ledger, draft->record) ? FC_OK : FC_E_STALE;
 }
 
 static bool is_governor(const struct fc_charter *charter, const struct fc_key *key)

@@ -16,7 +16,7 @@ enum {
 };
 
 /* Whether the record is a charter that would follow the one in force. */
-bool fc_drafts_is_open(const struct fc_ledger *ledger, const struct fc_record *record);
+bool fc_drafts_is_next_charter(const struct fc_ledger *ledger, const struct fc_record *record);
 
 /* Stores a copy of a draft that a current governor has signed, and sets `hash` to the charter's
  * hash. `forwarded` says that another node sent the copy.

@@ -124,7 +124,8 @@ void fc_declines_read(const struct fc_home *home, const struct fc_charter *chart
     }
 }
 
-bool fc_declines_reject(const struct fc_declines *declines, const struct fc_charter *charter)
+bool fc_declines_prevent_admission(const struct fc_declines *declines,
+                                   const struct fc_charter *charter)
 {
     /* `admit` is the number of signatures that an admission needs. */
     return charter->governor_count - declines->count < charter->admit;

@@ -50,7 +50,8 @@ void fc_declines_read(const struct fc_home *home, const struct fc_charter *chart
                       struct fc_declines *out);
 
 /* Whether so many governors have declined that the rest are too few to admit. */
-bool fc_declines_reject(const struct fc_declines *declines, const struct fc_charter *charter);
+bool fc_declines_prevent_admission(const struct fc_declines *declines,
+                                   const struct fc_charter *charter);
 
 /* Writes one object for each decline into an open array. */
 void fc_declines_json(struct fc_json *json, const struct fc_declines *declines);

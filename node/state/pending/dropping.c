@@ -219,7 +219,7 @@ enum fc_err fc_dropping_rejected(const struct fc_home *home, const struct fc_led
         if (!item->admission)
             continue;
         fc_progress_collect(home, &current->charter, &records, &item->subject, &progress);
-        if (fc_declines_reject(&progress.declines, &current->charter))
+        if (fc_declines_prevent_admission(&progress.declines, &current->charter))
             err = fc_dropping_by_id(home, ids, 1, &bad_index);
         if (err == FC_E_MISSING) /* already dropped, with another copy of the record */
             err = FC_OK;

@@ -39,7 +39,7 @@ static struct fc_receipt choose_receipt(const struct fc_ledger *ledger,
                                         const struct fc_pending_intake *intake,
                                         const struct fc_record *application)
 {
-    struct fc_receipt own = {intake->now_ms, fc_receipt_generation(ledger, application)};
+    struct fc_receipt own = {intake->now_ms, fc_receipt_applicant_generation(ledger, application)};
     const struct fc_receipt *claimed = &intake->receipt;
     if (!fc_intake_is_vouched(ledger, intake, &application->hash) ||
         claimed->received_ms > intake->now_ms + clock_skew_max_ms ||
@@ -63,7 +63,7 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
     if (err != FC_OK && err != FC_E_KNOWN)
         return err;
 
-    uint64_t generation = fc_receipt_generation(ledger, application);
+    uint64_t generation = fc_receipt_applicant_generation(ledger, application);
     /* Ignore a forwarded copy of an application that has been answered, or was dropped here. */
     if (intake->forwarded && (intake->receipt.generation < generation ||
                               fc_hash_folder_has(home, &fc_folder_dropped, &hash)))

@@ -49,14 +49,15 @@ struct fc_hash fc_receipt_applicant(const struct fc_record *application)
     return parsed.wanted.participant;
 }
 
-uint64_t fc_receipt_generation(const struct fc_ledger *ledger, const struct fc_record *application)
+uint64_t fc_receipt_applicant_generation(const struct fc_ledger *ledger,
+                                         const struct fc_record *application)
 {
     struct fc_hash applicant = fc_receipt_applicant(application);
     return fc_ledger_last_g_in_force(ledger, &applicant);
 }
 
-bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *ledger,
-                         const struct fc_record *application, uint64_t arrived_ms)
+bool fc_receipt_application_is_answered(const struct fc_home *home, const struct fc_ledger *ledger,
+                                        const struct fc_record *application, uint64_t arrived_ms)
 {
     struct fc_hash applicant = fc_receipt_applicant(application);
     struct fc_receipt receipt;
@@ -72,6 +73,6 @@ uint64_t fc_receipt_valid_from(const struct fc_home *home, const struct fc_ledge
 {
     struct fc_receipt receipt;
     bool current = fc_receipt_read(home, &application->hash, &receipt) &&
-                   receipt.generation == fc_receipt_generation(ledger, application);
+                   receipt.generation == fc_receipt_applicant_generation(ledger, application);
     return current ? receipt.received_ms : 0;
 }

@@ -32,12 +32,13 @@ struct fc_hash fc_receipt_hash(const struct fc_hash *application, const struct f
 struct fc_hash fc_receipt_applicant(const struct fc_record *application);
 
 /* The highest generation that the ledger has for the applicant. */
-uint64_t fc_receipt_generation(const struct fc_ledger *ledger, const struct fc_record *application);
+uint64_t fc_receipt_applicant_generation(const struct fc_ledger *ledger,
+                                         const struct fc_record *application);
 
 /* Whether governors have decided on the applicant since the application arrived. `arrived_ms` is
  * used if there is no receipt. */
-bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *ledger,
-                         const struct fc_record *application, uint64_t arrived_ms);
+bool fc_receipt_application_is_answered(const struct fc_home *home, const struct fc_ledger *ledger,
+                                        const struct fc_record *application, uint64_t arrived_ms);
 
 /* Returns the start of validity for a certificate that answers this application, which is the
  * receipt's time. Returns 0 if there is no receipt for the applicant's present generation. */

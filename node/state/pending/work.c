@@ -168,7 +168,7 @@ static bool collect_governed(struct scan *scan, const struct fc_record *record, 
 static bool collect_charter(struct scan *scan, struct fc_span carry, const struct fc_record *record,
                             uint64_t written_ms)
 {
-    if (!fc_drafts_is_open(scan->ledger, record))
+    if (!fc_drafts_is_next_charter(scan->ledger, record))
         return false;
     bool repeated = find_item(scan, &record->hash) != NULL;
     struct fc_work_item *item = add_item(scan, FC_WORK_CHARTER, carry, record, written_ms);
@@ -197,13 +197,14 @@ static bool collect_application(struct scan *scan, const struct fc_record *recor
     struct fc_hash applicant = fc_receipt_applicant(record);
     struct fc_receipt receipt;
     const uint64_t arrived_ms = written_ms / 1000 * 1000; /* whole seconds */
-    if (fc_receipt_answered(scan->home, scan->ledger, record, arrived_ms))
+    if (fc_receipt_application_is_answered(scan->home, scan->ledger, record, arrived_ms))
         return false;
     if (is_being_certified(scan, &applicant) || find_item(scan, &record->hash))
         return true;
 
     if (!fc_receipt_read(scan->home, &record->hash, &receipt)) { /* stored by an older release */
-        receipt = (struct fc_receipt){written_ms, fc_receipt_generation(scan->ledger, record)};
+        receipt =
+            (struct fc_receipt){written_ms, fc_receipt_applicant_generation(scan->ledger, record)};
         record_error(scan, fc_receipt_write(scan->home, &record->hash, &receipt));
     }
     struct fc_work_item *item =

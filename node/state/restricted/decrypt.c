@@ -145,7 +145,7 @@ static enum fc_err set_link_state(struct fc_decryptor *decryptor, struct item *i
     if (result == FC_E_NOMEM)
         return result;
     if (result == FC_OK || result == FC_E_DENIED) {
-        item->link.state = result == FC_OK ? FC_OPENED_READ : FC_OPENED_LOCKED;
+        item->link.state = result == FC_OK ? FC_OPENED_DECRYPTED : FC_OPENED_LOCKED;
         return FC_OK;
     }
     item->link.state = FC_OPENED_DAMAGED;
@@ -268,7 +268,7 @@ static enum fc_err apply_blocks(struct fc_decryptor *decryptor, struct item *ite
     enum fc_err err =
         fc_derived_source_withholds(decryptor->source, &decryptor->participant, &entry, &withheld);
     item->link.real_key_hash = withheld ? (struct fc_hash){{0}} : entry.key_hash;
-    item->link.state = withheld ? FC_OPENED_WITHHELD : FC_OPENED_READ;
+    item->link.state = withheld ? FC_OPENED_WITHHELD : FC_OPENED_DECRYPTED;
     return err;
 }
 
@@ -292,7 +292,7 @@ static enum fc_err open_offer(struct fc_decryptor *decryptor, struct item *item,
     err = fc_restricted_offer_open(fc_buf_span(&decryptor->document), &place,
                                    (const void *)decryptor->keys.data, key_count, opened, &error);
     err = set_link_state(decryptor, item, err, &error);
-    if (err == FC_OK && item->link.state == FC_OPENED_READ)
+    if (err == FC_OK && item->link.state == FC_OPENED_DECRYPTED)
         err = apply_blocks(decryptor, item, opened->offer.key);
     return err;
 }
@@ -307,7 +307,7 @@ static enum fc_err load_offer_from_view(struct fc_decryptor *decryptor, struct i
     struct fc_hash real_key_hash;
     struct fc_entry entry;
     enum fc_err err =
-        fc_opened_find_inner(decryptor->view, participant, &item->key_hash, &real_key_hash);
+        fc_opened_find_shown_key(decryptor->view, participant, &item->key_hash, &real_key_hash);
     if (err == FC_OK)
         err = fc_derived_source_entry(decryptor->view, participant, &real_key_hash, buf, &entry);
     if (err == FC_OK)
@@ -341,24 +341,25 @@ static enum fc_err store_offer(struct fc_decryptor *decryptor, const struct item
     struct fc_note_key key = fc_opened_claim_key(participant, &item->old_link, &item->key_hash);
     struct fc_hash real_key_hash;
 
-    /* Withdraw the old claim. fc_opened_find_inner succeeds only if it was the one shown. */
+    /* Withdraw the old claim. fc_opened_find_shown_key succeeds only if it was the one shown. */
     enum fc_err err =
-        fc_opened_find_inner(decryptor->view, participant, &item->key_hash, &real_key_hash);
+        fc_opened_find_shown_key(decryptor->view, participant, &item->key_hash, &real_key_hash);
     *vacated_key = err == FC_OK ? real_key_hash : (struct fc_hash){{0}};
     if (err == FC_E_MISSING)
         err = FC_OK;
-    if (err == FC_OK && item->old_link.state == FC_OPENED_READ)
+    if (err == FC_OK && item->old_link.state == FC_OPENED_DECRYPTED)
         err = fc_note_delete(decryptor->view, &key);
     if (err == FC_OK)
         err = store_link(decryptor, item);
-    if (err != FC_OK || item->link.state != FC_OPENED_READ)
+    if (err != FC_OK || item->link.state != FC_OPENED_DECRYPTED)
         return err;
 
     /* Add the new claim, and show the offer if that is the first claim. */
     key = fc_opened_claim_key(participant, &item->link, &item->key_hash);
     err = fc_note_put(decryptor->view, &key, &empty);
     if (err == FC_OK)
-        err = fc_opened_find_inner(decryptor->view, participant, &item->key_hash, &real_key_hash);
+        err =
+            fc_opened_find_shown_key(decryptor->view, participant, &item->key_hash, &real_key_hash);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     if (fc_hash_eq(&real_key_hash, vacated_key))
@@ -378,7 +379,7 @@ static enum fc_err promote_claim(struct fc_decryptor *decryptor,
                                             &item.key_hash);
     if (err == FC_OK)
         err = item_load(decryptor, &item);
-    if (err == FC_OK && item.old_link.state != FC_OPENED_READ)
+    if (err == FC_OK && item.old_link.state != FC_OPENED_DECRYPTED)
         err = FC_E_CORRUPT;
     /* An entry whose content has changed is decrypted by its own update, which is still to come. */
     if (err == FC_OK && has_same_content(&item))
@@ -406,7 +407,7 @@ static enum fc_err refill_vacated_key(struct fc_decryptor *decryptor,
 static enum fc_err update_offer(struct fc_decryptor *decryptor, struct item *item, bool retry)
 {
     const bool is_current = is_link_current(item);
-    const bool was_read = is_current && item->old_link.state == FC_OPENED_READ;
+    const bool was_read = is_current && item->old_link.state == FC_OPENED_DECRYPTED;
     const bool should_retry = retry && item->old_link.state == FC_OPENED_LOCKED;
     /* If the content is the same, a damaged offer stays so, and so does a locked one unless there
      * are new keys to try. A decrypted one is checked again, because its version or a block on its

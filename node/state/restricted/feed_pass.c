@@ -119,8 +119,8 @@ static bool is_offer(struct fc_span key)
 static enum fc_err next_change(struct fc_view_slice *slice, struct progress *progress,
                                bool (*wanted)(struct fc_span key))
 {
-    const struct fc_change_scan scan = {slice->opener.participant, progress->since, wanted};
-    return fc_change_scan_next(slice->opener.source, &scan, &progress->cursor, &slice->rows);
+    const struct fc_change_scan scan = {slice->decryptor.participant, progress->since, wanted};
+    return fc_change_scan_next(slice->decryptor.source, &scan, &progress->cursor, &slice->rows);
 }
 
 /* Advances to the feed's next entry that has a note of this kind in the view. */
@@ -128,10 +128,10 @@ static enum fc_err next_note(struct fc_view_slice *slice, struct progress *progr
                              enum fc_opened_note kind)
 {
     struct fc_hash *key_hash = &progress->cursor.key_hash;
-    struct fc_note_key key = fc_note_key((char)kind, &slice->opener.participant, key_hash);
+    struct fc_note_key key = fc_note_key((char)kind, &slice->decryptor.participant, key_hash);
     /* A note's key is its kind, the participant and the entry's key hash. Find the next note that
      * has the same first two parts. */
-    enum fc_err err = fc_note_next(slice->opener.view, key.len - sizeof *key_hash, &key);
+    enum fc_err err = fc_note_next(slice->decryptor.view, key.len - sizeof *key_hash, &key);
     if (err == FC_OK)
         *key_hash = fc_note_key_last(&key);
     if (err == FC_OK)
@@ -175,10 +175,10 @@ static enum fc_err step_pass(struct fc_view_slice *slice, struct progress *progr
     enum fc_err err = next_entry(slice, progress);
     if (err == FC_OK) {
         bool retry = progress->retry && progress->phase == PHASE_KNOWN_OFFERS;
-        err = fc_decryptor_update(&slice->opener, &progress->cursor.key_hash, retry);
-        if (slice->opener.gained_keys)
+        err = fc_decryptor_update(&slice->decryptor, &progress->cursor.key_hash, retry);
+        if (slice->decryptor.gained_keys)
             progress->retry = true;
-        slice->opener.gained_keys = false;
+        slice->decryptor.gained_keys = false;
         return err;
     }
     /* FC_E_AGAIN leaves the search to the next step. FC_E_MISSING ends the phase. */
@@ -202,7 +202,7 @@ static bool has_reached(const struct progress *progress, const struct fc_feed_st
 enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *participant,
                              const struct fc_feed_stamp *current)
 {
-    struct fc_decryptor *opener = &slice->opener;
+    struct fc_decryptor *opener = &slice->decryptor;
     const struct fc_note_key key = fc_note_key(FC_OPENED_PROGRESS, participant, NULL);
     struct progress progress;
     enum fc_err err = load_progress(opener->view, &key, &progress);

@@ -17,7 +17,7 @@
 
 /* One time slice of work on a view, which the passes over several feeds share. */
 struct fc_view_slice {
-    struct fc_decryptor opener;
+    struct fc_decryptor decryptor;
     uint64_t deadline_us; /* on the monotonic clock */
     uint64_t rows;        /* read so far */
 };

@@ -15,7 +15,7 @@ enum fc_err fc_opened_link_get(struct fc_replica *view, const struct fc_note_key
 
     fc_unpack_init(&in, fc_buf_span(buf));
     fc_unpack_array(&in, LINK_FIELDS, LINK_FIELDS);
-    out->state = (enum fc_opened_state)fc_unpack_uint(&in, FC_OPENED_READ);
+    out->state = (enum fc_opened_state)fc_unpack_uint(&in, FC_OPENED_DECRYPTED);
     out->version = fc_unpack_uint(&in, UINT64_MAX);
     fc_unpack_fixed(&in, out->commitment.b, sizeof out->commitment.b);
     fc_unpack_fixed(&in, out->real_key_hash.b, sizeof out->real_key_hash.b);
@@ -73,7 +73,7 @@ static enum fc_err read_offer_link(struct fc_replica *view, const struct fc_hash
     enum fc_err err = fc_opened_link_get(view, &key, &buf, out);
     out->group_keys = (struct fc_span){0}; /* it points into `buf` */
     fc_buf_finish(&buf);
-    return err == FC_OK && out->state != FC_OPENED_READ ? FC_E_MISSING : err;
+    return err == FC_OK && out->state != FC_OPENED_DECRYPTED ? FC_E_MISSING : err;
 }
 
 enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_replica *source,
@@ -97,9 +97,9 @@ enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_replica *sou
     return err;
 }
 
-enum fc_err fc_opened_find_inner(struct fc_replica *view, const struct fc_hash *participant,
-                                 const struct fc_hash *outer_key_hash,
-                                 struct fc_hash *real_key_hash)
+enum fc_err fc_opened_find_shown_key(struct fc_replica *view, const struct fc_hash *participant,
+                                     const struct fc_hash *outer_key_hash,
+                                     struct fc_hash *real_key_hash)
 {
     struct fc_opened_link link;
     struct fc_hash shown;

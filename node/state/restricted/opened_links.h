@@ -19,10 +19,10 @@ FC_MUST_USE enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_
 
 /* Finds the real key under which the view shows an encrypted entry. Returns FC_E_MISSING if the
  * view does not show that entry. */
-FC_MUST_USE enum fc_err fc_opened_find_inner(struct fc_replica *view,
-                                             const struct fc_hash *participant,
-                                             const struct fc_hash *outer_key_hash,
-                                             struct fc_hash *real_key_hash);
+FC_MUST_USE enum fc_err fc_opened_find_shown_key(struct fc_replica *view,
+                                                 const struct fc_hash *participant,
+                                                 const struct fc_hash *outer_key_hash,
+                                                 struct fc_hash *real_key_hash);
 
 /* The kinds of notes. The kind is the first byte of a note's key. Each comment gives the rest of
  * the key and, after "->", the value; H() is a key's hash. */
@@ -43,7 +43,7 @@ enum fc_opened_state {
     FC_OPENED_WITHHELD, /* by a takedown or a block */
     FC_OPENED_LOCKED,   /* not encrypted to this reader */
     FC_OPENED_DAMAGED,  /* its content is invalid */
-    FC_OPENED_READ,
+    FC_OPENED_DECRYPTED,
 };
 
 struct fc_opened_link {

@@ -181,8 +181,9 @@ static enum fc_err load_keys_of(struct fc_private_views *views, const struct fc_
     return err;
 }
 
-enum fc_err fc_private_views_prepare(struct fc_private_views *views,
-                                     const struct fc_hash *participant, uint64_t deadline_us)
+enum fc_err fc_private_views_catch_up_participant(struct fc_private_views *views,
+                                                  const struct fc_hash *participant,
+                                                  uint64_t deadline_us)
 {
     enum fc_err err = load_keys_of(views, participant);
     size_t count, first = fc_view_pool_range(views, participant, &count);

@@ -38,9 +38,9 @@ FC_MUST_USE enum fc_err fc_private_views_catch_up(struct fc_private_views *views
 
 /* Brings one participant's views up to date. Returns FC_E_AGAIN if the deadline passes first, and
  * FC_E_MISSING if the participant has no reading key here. */
-FC_MUST_USE enum fc_err fc_private_views_prepare(struct fc_private_views *views,
-                                                 const struct fc_hash *participant,
-                                                 uint64_t deadline_us);
+FC_MUST_USE enum fc_err fc_private_views_catch_up_participant(struct fc_private_views *views,
+                                                              const struct fc_hash *participant,
+                                                              uint64_t deadline_us);
 
 /* Schedules a rebuild of every view's search index. */
 FC_MUST_USE enum fc_err fc_private_views_reindex(struct fc_private_views *views);
@@ -70,7 +70,7 @@ FC_MUST_USE enum fc_err fc_private_views_status(
 
 /* Deletes the views whose key files are gone, whether or not a node runs. Fails with FC_E_IO or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_private_views_sweep(const struct fc_home *home);
+FC_MUST_USE enum fc_err fc_private_views_delete_orphans(const struct fc_home *home);
 
 /* Read access to several views, each as it was at one commit. */
 struct fc_private_snapshot {

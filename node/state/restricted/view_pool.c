@@ -49,7 +49,7 @@ bool fc_view_pool_has_key_file(const struct fc_home *home, const char *name)
     return !absent;
 }
 
-enum fc_err fc_private_views_sweep(const struct fc_home *home)
+enum fc_err fc_private_views_delete_orphans(const struct fc_home *home)
 {
     struct fc_directory views = {0};
     char *path = view_path(home, "");
@@ -267,7 +267,7 @@ enum fc_err fc_view_pool_load_keys(struct fc_private_views *views)
     fc_view_pool_drop_gone(views);
     if (err != FC_OK)
         return err;
-    return fc_private_views_sweep(views->home);
+    return fc_private_views_delete_orphans(views->home);
 }
 
 static void destroy_view(struct fc_private_views *views, struct fc_private_view *view)

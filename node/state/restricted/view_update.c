@@ -49,7 +49,7 @@ static bool may_have_offer_jobs(const struct fc_private_views *views,
 {
     return view->has_offer_jobs ||
            (view->entries > 0 &&
-            view->public_changes != fc_offer_public_changes(views->watch.source));
+            view->public_changes != fc_offer_public_change_count(views->watch.source));
 }
 
 bool fc_view_needs_update(const struct fc_private_views *views, const struct fc_private_view *view)
@@ -115,7 +115,7 @@ static enum fc_err visit_feeds(const struct fc_feed_watch *watch, struct fc_priv
 static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_private_view *view,
                                   struct fc_view_slice *slice, size_t *next)
 {
-    struct fc_decryptor *decryptor = &slice->opener;
+    struct fc_decryptor *decryptor = &slice->decryptor;
     enum fc_err err = fc_opened_totals_get(view->replica, &decryptor->totals);
     if (err == FC_E_MISSING && view->followed_round == 0) { /* a new view */
         decryptor->changed = true;
@@ -154,10 +154,10 @@ static enum fc_err continue_cycle(struct fc_private_views *views, struct fc_priv
 static enum fc_err run_follow_transaction(struct fc_private_views *views,
                                           struct fc_private_view *view, uint64_t deadline_us)
 {
-    struct fc_view_slice slice = {.opener = {.view = view->replica,
-                                             .source = views->watch.source,
-                                             .secret = &view->key.secret,
-                                             .log = views->log},
+    struct fc_view_slice slice = {.decryptor = {.view = view->replica,
+                                                .source = views->watch.source,
+                                                .secret = &view->key.secret,
+                                                .log = views->log},
                                   .deadline_us = deadline_us};
     size_t next = 0;
 
@@ -166,10 +166,10 @@ static enum fc_err run_follow_transaction(struct fc_private_views *views,
         err = fc_replica_begin(view->replica);
     if (err == FC_OK)
         err = continue_cycle(views, view, &slice, &next);
-    if (err == FC_OK && (slice.opener.changed || slice.rows >= ROWS_WORTH_A_COMMIT))
+    if (err == FC_OK && (slice.decryptor.changed || slice.rows >= ROWS_WORTH_A_COMMIT))
         err = fc_replica_commit(view->replica);
     fc_replica_abort(view->replica); /* does nothing after a commit */
-    fc_decryptor_finish(&slice.opener);
+    fc_decryptor_finish(&slice.decryptor);
 
     /* If feeds are left, the next slice continues the cycle. Otherwise the cycle ends here. */
     if (err == FC_OK && next < views->watch.count) {
@@ -220,7 +220,7 @@ static enum fc_err update_offers(struct fc_private_views *views, struct fc_priva
     if (err == FC_OK)
         err = fc_offer_batch_store(&batch, view->replica);
     view->has_offer_jobs = err != FC_OK || batch.more;
-    view->public_changes = fc_offer_public_changes(views->watch.source);
+    view->public_changes = fc_offer_public_change_count(views->watch.source);
     fc_offer_batch_finish(&batch);
     return err;
 }

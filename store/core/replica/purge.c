@@ -54,7 +54,7 @@ enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool 
 {
     assert(replica->txn);
     uint32_t budget = rows_max, generation = 0;
-    fc_replica_guest_destroy(&replica->helpers); /* stops the worker threads */
+    fc_replica_guest_destroy(&replica->worker_pool); /* stops the worker threads */
     enum fc_err err = next_dropped(replica, 0, &generation);
     while (err == FC_OK && budget > 0) {
         err = purge_generation(replica, generation, &budget);

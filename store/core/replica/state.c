@@ -91,7 +91,7 @@ void fc_replica_finish(struct fc_replica *replica)
     fc_replica_guest_destroy(&replica->searches);
     fc_replica_guest_destroy(&replica->strays);
     fc_replica_guest_destroy(&replica->kept);
-    fc_replica_guest_destroy(&replica->helpers);
+    fc_replica_guest_destroy(&replica->worker_pool);
     if (replica->observer)
         replica->observer->close(replica);
     fc_buf_finish(&replica->head_list);

@@ -83,7 +83,7 @@ struct fc_replica {
     struct fc_replica_guest searches;    /* data that store/search/run keeps between searches */
     struct fc_replica_guest strays;      /* the cache of the checks for stray entries */
     struct fc_replica_guest kept;        /* the caller's data (fc_replica_keep) */
-    struct fc_replica_guest helpers;     /* the thread pool of workers.c */
+    struct fc_replica_guest worker_pool; /* the thread pool of workers.c */
 
     bool alone;        /* uses no worker threads, as in a simulation */
     bool at_commit;    /* a reader's replica: `txn` is a read-only snapshot */

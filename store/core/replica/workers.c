@@ -35,10 +35,10 @@ struct fc_thread_pool *fc_workers_call(struct fc_replica *replica, size_t jobs)
                                              .equip = create_codec,
                                              .put_away = destroy_codec,
                                              .work = run_job};
-    struct fc_thread_pool *pool = replica->helpers.data;
+    struct fc_thread_pool *pool = replica->worker_pool.data;
     if (jobs < FC_WORKERS_JOBS_MIN || replica->alone)
         return NULL;
     if (!pool && fc_thread_pool_create(&plan, &pool) == FC_OK)
-        replica->helpers = (struct fc_replica_guest){pool, destroy_pool};
+        replica->worker_pool = (struct fc_replica_guest){pool, destroy_pool};
     return pool;
 }

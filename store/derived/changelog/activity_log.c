@@ -42,7 +42,8 @@ struct fc_activity_key fc_activity_time_key(char kind, uint64_t time)
     return fc_activity_key(kind, fc_span(bytes, sizeof bytes));
 }
 
-struct fc_activity_key fc_activity_feed_key(const struct fc_hash *participant, uint64_t time)
+struct fc_activity_key fc_activity_participant_index_key(const struct fc_hash *participant,
+                                                         uint64_t time)
 {
     uint8_t bytes[sizeof participant->b + 8];
     memcpy(bytes, participant->b, sizeof participant->b);
@@ -206,7 +207,8 @@ static enum fc_err unindex_activity(struct fc_activity_log *log, const struct fc
 {
     enum fc_err err = delete_row(log, fc_activity_time_key('t', activity->time_us));
     if (err == FC_OK)
-        err = delete_row(log, fc_activity_feed_key(&activity->participant, activity->time_us));
+        err = delete_row(
+            log, fc_activity_participant_index_key(&activity->participant, activity->time_us));
     if (err != FC_OK || activity->kind != FC_ACTIVITY_DELETE)
         return err;
     if (log->mark.deletions > 0)
@@ -317,9 +319,10 @@ enum fc_err fc_activity_deletions_kept(struct fc_replica *replica, uint64_t now_
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range *range,
-                             enum fc_err (*each)(void *ctx, const struct fc_activity *activity),
-                             void *ctx)
+enum fc_err fc_activity_each_in_txn(struct fc_txn *txn, const struct fc_activity_range *range,
+                                    enum fc_err (*each)(void *ctx,
+                                                        const struct fc_activity *activity),
+                                    void *ctx)
 {
     struct fc_activity_key from = fc_activity_time_key('t', range->from_ms * 1000);
     struct fc_activity_last last;
@@ -350,7 +353,7 @@ enum fc_err fc_activity_each(struct fc_replica *replica, const struct fc_activit
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    err = fc_activities_in(read.txn, range, each, ctx);
+    err = fc_activity_each_in_txn(read.txn, range, each, ctx);
     fc_replica_read_end(&read);
     return err;
 }

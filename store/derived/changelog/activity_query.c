@@ -58,7 +58,8 @@ enum fc_err fc_activity_index_by_participant(struct fc_activity_log *log, uint64
         err = resolve_index_row(txn, scan.value, time_us, &log->row, &last);
         if (err == FC_OK) {
             const struct fc_hash *key_hash = &last.activity.key_hash;
-            struct fc_activity_key key = fc_activity_feed_key(&last.activity.participant, time_us);
+            struct fc_activity_key key =
+                fc_activity_participant_index_key(&last.activity.participant, time_us);
             err = fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key),
                             fc_span(key_hash->b, sizeof key_hash->b));
         }
@@ -96,8 +97,9 @@ static enum fc_err scan_selection(
     struct fc_replica_read read;
     struct fc_buf storage = {0};
     struct fc_activity_key from =
-        selection->participant ? fc_activity_feed_key(selection->participant, selection->from_us)
-                               : fc_activity_time_key('t', selection->from_us);
+        selection->participant
+            ? fc_activity_participant_index_key(selection->participant, selection->from_us)
+            : fc_activity_time_key('t', selection->from_us);
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;

@@ -68,7 +68,7 @@ enum fc_err fc_activity_tail(struct fc_replica *replica, uint64_t after_us,
     struct merge merge = {.txn = read.txn, .after_us = after_us, .each = each, .ctx = ctx};
     err = fc_duplicate_after(read.txn, after_us, &merge.storage, &merge.duplicate);
     if (err == FC_OK)
-        err = fc_activities_in(read.txn, &range, merge_activity, &merge);
+        err = fc_activity_each_in_txn(read.txn, &range, merge_activity, &merge);
     if (err == FC_OK)
         err = emit_duplicates_before(&merge, UINT64_MAX);
     fc_buf_finish(&merge.storage);

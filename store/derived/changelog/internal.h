@@ -28,10 +28,12 @@ struct fc_activity_key {
 };
 
 /* These four functions build the key of a row. `kind` is one of the letters listed above, and the
- * other arguments form the rest of the key. fc_activity_feed_key builds that of an 's' row. */
+ * other arguments form the rest of the key. fc_activity_participant_index_key builds that of an 's'
+ * row. */
 struct fc_activity_key fc_activity_key(char kind, struct fc_span rest);
 struct fc_activity_key fc_activity_time_key(char kind, uint64_t time);
-struct fc_activity_key fc_activity_feed_key(const struct fc_hash *participant, uint64_t time);
+struct fc_activity_key fc_activity_participant_index_key(const struct fc_hash *participant,
+                                                         uint64_t time);
 struct fc_activity_key fc_activity_pair_key(char kind, const struct fc_hash *first,
                                             const struct fc_hash *second);
 
@@ -96,10 +98,9 @@ FC_MUST_USE enum fc_err fc_activity_last(struct fc_txn *txn, const struct fc_has
                                          struct fc_buf *storage, struct fc_activity_last *last);
 
 /* Like fc_activity_each, but within the caller's transaction. */
-FC_MUST_USE enum fc_err fc_activities_in(struct fc_txn *txn, const struct fc_activity_range *range,
-                                         enum fc_err (*each)(void *ctx,
-                                                             const struct fc_activity *activity),
-                                         void *ctx);
+FC_MUST_USE enum fc_err fc_activity_each_in_txn(
+    struct fc_txn *txn, const struct fc_activity_range *range,
+    enum fc_err (*each)(void *ctx, const struct fc_activity *activity), void *ctx);
 
 /* The timestamp for the next activity. */
 uint64_t fc_activity_next_us(const struct fc_activity_log *log);

@@ -35,7 +35,7 @@ struct search {
 static const struct fc_stmt_node *find_node_for_iri(const struct fc_document *document,
                                                     const char *iri, const char *key)
 {
-    if (document->statements.did || strcmp(document->kind, "compliance") == 0)
+    if (document->statements.is_did_document || strcmp(document->kind, "compliance") == 0)
         return NULL;
     const struct fc_stmt_node *node = fc_statements_find(&document->statements, iri);
     if (node && node->properties)
@@ -153,8 +153,8 @@ static enum fc_err count_in_layer(struct search *search, struct fc_offer_layer *
     uint32_t generation, docs[FC_SAME_SUBJECT_MAX], count = 0;
     enum fc_err err = fc_layer_generation(layer, search->participant, &generation);
     if (err == FC_OK)
-        err = fc_layer_by_subject(layer, generation, fc_column_of_subject(fc_span_str(search->iri)),
-                                  docs, &count);
+        err = fc_layer_find_by_subject(
+            layer, generation, fc_column_of_subject(fc_span_str(search->iri)), docs, &count);
     tally->too_many |= count == FC_SAME_SUBJECT_MAX;
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         struct candidate candidate;
@@ -260,7 +260,7 @@ enum fc_err fc_assembly_describe(struct fc_offer_run *run, struct fc_offer_job *
 {
     struct assembler assembler = {run, job, stored, FC_OK};
     const struct fc_document_extras extras = {
-        .find = find_linked, .ctx = &assembler, .made = &job->supplement};
+        .find = find_linked, .ctx = &assembler, .supplement_out = &job->supplement};
     const enum fc_err err =
         fc_document_index_cached(run->description_cache, stored->content, &extras, out, NULL, NULL);
     if (err != FC_OK) {

@@ -101,7 +101,7 @@ static enum fc_err visit_feed(struct slice *slice)
     if (err == FC_OK)
         err = fc_layer_generation(slice->run.layers, scan->participants, &generation);
     if (err == FC_OK)
-        err = fc_layer_feed(slice->run.layers, generation, &docs);
+        err = fc_layer_feed_docs(slice->run.layers, generation, &docs);
     if (err == FC_OK)
         err = visit_offers(slice, docs);
     fc_docs_destroy(docs);

@@ -64,7 +64,7 @@ bool fc_offer_mark(const struct fc_replica *replica, struct fc_offer_mark *mark)
     return true;
 }
 
-uint64_t fc_offer_public_changes(const struct fc_replica *replica)
+uint64_t fc_offer_public_change_count(const struct fc_replica *replica)
 {
     const bool is_ready = fc_replica_index_state(replica) == FC_INDEX_READY;
     const uint64_t changes = replica->side_changes + replica->evidence_changes;
@@ -107,7 +107,7 @@ static enum fc_err split_off_feed(struct fc_offer_layer *layer, uint32_t doc,
     struct fc_stored_entry stored;
     enum fc_err err = fc_layer_locate(layer, doc, &stored);
     if (err == FC_OK)
-        err = fc_layer_feed(layer, stored.generation, docs);
+        err = fc_layer_feed_docs(layer, stored.generation, docs);
     if (err != FC_OK)
         return err;
     fc_docs_and(*docs, remaining);
@@ -385,7 +385,7 @@ enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch, struct fc_repli
 
     enum fc_err err = fc_offer_run_open(&run, replica, checks);
     if (err == FC_OK)
-        err = fc_offer_survey_make(&run, &survey);
+        err = fc_offer_survey_compare(&run, &survey);
     if (survey.has_dependencies && !batch->description_cache)
         batch->description_cache = calloc(1, sizeof *batch->description_cache);
     run.description_cache = batch->description_cache;

@@ -60,7 +60,7 @@ static inline bool fc_offer_mark_eq(const struct fc_offer_mark *a, const struct 
 
 /* Returns a number that changes whenever a public replica changes in a way that may concern any
  * offer of a private view. */
-uint64_t fc_offer_public_changes(const struct fc_replica *replica);
+uint64_t fc_offer_public_change_count(const struct fc_replica *replica);
 
 /* Runs the jobs that are due. `should_stop`, which may be NULL, is called between jobs and can end
  * the batch. `replica` may be a reading thread's snapshot. Returns FC_E_NOMEM or a store error on

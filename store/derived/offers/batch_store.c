@@ -190,7 +190,7 @@ static enum fc_err write_job(struct writer *writer, const struct fc_offer_job *j
     return err;
 }
 
-/* Updates the counters, and logs the changed documents for fc_offer_changes. */
+/* Updates the counters, and logs the changed documents for fc_offer_read_changes. */
 static enum fc_err write_counters(struct writer *writer)
 {
     struct fc_index *index = writer->replica->index;

@@ -237,7 +237,8 @@ static enum fc_err schedule_by_subject(struct fc_offer_run *run, uint32_t genera
                                        uint32_t subject)
 {
     uint32_t docs[FC_SAME_SUBJECT_MAX], count;
-    const enum fc_err err = fc_layer_by_subject(run->layers, generation, subject, docs, &count);
+    const enum fc_err err =
+        fc_layer_find_by_subject(run->layers, generation, subject, docs, &count);
     fc_docs_add_many(run->triggers.urgent_docs, docs, count);
     return err;
 }
@@ -246,7 +247,7 @@ static enum fc_err schedule_by_subject(struct fc_offer_run *run, uint32_t genera
 static enum fc_err schedule_feed(struct fc_offer_run *run, uint32_t generation)
 {
     struct fc_docs *docs = NULL;
-    const enum fc_err err = fc_layer_feed(run->layers, generation, &docs);
+    const enum fc_err err = fc_layer_feed_docs(run->layers, generation, &docs);
     if (err == FC_OK) {
         fc_docs_minus(docs, run->layers[0].supporting);
         fc_docs_or(run->triggers.docs, docs);

@@ -116,7 +116,7 @@ static int compare_facts(const void *a, const void *b)
     return memcmp(a, b, FACT_BYTES);
 }
 
-enum fc_err fc_offer_facts_make(struct fc_offer_run *run, struct fc_buf *out)
+enum fc_err fc_offer_facts_collect(struct fc_offer_run *run, struct fc_buf *out)
 {
     struct collector collector = {.run = run, .facts = out};
     for (uint32_t i = 0; i < run->issuers.count; i++)

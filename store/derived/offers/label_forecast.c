@@ -238,9 +238,10 @@ static enum fc_err check_offers(struct effects *effects, struct fc_replica *repl
     sort_hashes(&effects->deleted);
     effects->dropped.len = size * fc_sort_unique(effects->dropped.data, effects->dropped.len / size,
                                                  size, compare_dropped);
-    return fc_offers_bound_to(replica, &effects->forecast->participant,
-                              (const struct fc_hash *)(const void *)effects->keys.data,
-                              effects->keys.len / sizeof(struct fc_hash), check_offer, effects);
+    return fc_offers_each_with_dependent_label(
+        replica, &effects->forecast->participant,
+        (const struct fc_hash *)(const void *)effects->keys.data,
+        effects->keys.len / sizeof(struct fc_hash), check_offer, effects);
 }
 
 enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,

@@ -214,7 +214,8 @@ enum fc_err fc_layer_find(struct fc_offer_layer *layer, uint32_t generation,
     return err == FC_OK && !fc_docs_has(layer->visible, *doc) ? FC_E_MISSING : err;
 }
 
-enum fc_err fc_layer_feed(struct fc_offer_layer *layer, uint32_t generation, struct fc_docs **docs)
+enum fc_err fc_layer_feed_docs(struct fc_offer_layer *layer, uint32_t generation,
+                               struct fc_docs **docs)
 {
     const struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
     size_t count;
@@ -359,11 +360,12 @@ static enum fc_err get_feed_subjects(struct fc_offer_layer *layer, uint32_t gene
     if (!*out)
         return FC_E_NOMEM;
     **out = (struct feed_subjects){.generation = generation};
-    return fc_layer_feed(layer, generation, &(*out)->visible);
+    return fc_layer_feed_docs(layer, generation, &(*out)->visible);
 }
 
-enum fc_err fc_layer_by_subject(struct fc_offer_layer *layer, uint32_t generation, uint32_t subject,
-                                uint32_t docs[FC_SAME_SUBJECT_MAX], uint32_t *count)
+enum fc_err fc_layer_find_by_subject(struct fc_offer_layer *layer, uint32_t generation,
+                                     uint32_t subject, uint32_t docs[FC_SAME_SUBJECT_MAX],
+                                     uint32_t *count)
 {
     struct feed_subjects *feed;
     enum fc_err err = get_feed_subjects(layer, generation, &feed);

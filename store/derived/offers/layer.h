@@ -59,8 +59,8 @@ FC_MUST_USE enum fc_err fc_layer_find(struct fc_offer_layer *layer, uint32_t gen
                                       const struct fc_hash *key_hash, uint32_t *doc);
 
 /* Creates the set of a feed's visible documents. The caller destroys it, even after a failure. */
-FC_MUST_USE enum fc_err fc_layer_feed(struct fc_offer_layer *layer, uint32_t generation,
-                                      struct fc_docs **docs);
+FC_MUST_USE enum fc_err fc_layer_feed_docs(struct fc_offer_layer *layer, uint32_t generation,
+                                           struct fc_docs **docs);
 
 /* Reads the hash (fc_column_of_subject) of a document's subject. It is 0 if the document has no
  * subject, or that is its key. */
@@ -69,8 +69,9 @@ FC_MUST_USE enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t 
 
 /* Lists a feed's visible documents with this subject hash. There may be more if the list is
  * full. */
-FC_MUST_USE enum fc_err fc_layer_by_subject(struct fc_offer_layer *layer, uint32_t generation,
-                                            uint32_t subject, uint32_t docs[FC_SAME_SUBJECT_MAX],
-                                            uint32_t *count);
+FC_MUST_USE enum fc_err fc_layer_find_by_subject(struct fc_offer_layer *layer, uint32_t generation,
+                                                 uint32_t subject,
+                                                 uint32_t docs[FC_SAME_SUBJECT_MAX],
+                                                 uint32_t *count);
 
 #endif

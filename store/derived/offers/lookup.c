@@ -184,7 +184,7 @@ enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *
         return FC_OK;
     enum fc_err err = fc_offer_run_open(&run, replica, NULL);
     if (err == FC_OK)
-        err = fc_offer_survey_make(&run, &survey);
+        err = fc_offer_survey_compare(&run, &survey);
     if (err == FC_OK)
         *out = (struct fc_offers_state){fc_offer_survey_pending(&run, &survey), run.issuers.state};
     fc_offer_survey_finish(&survey);
@@ -208,7 +208,7 @@ enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash
     if (err == FC_OK)
         err = fc_layer_find(run.layers, generation, key_hash, &doc);
     if (err == FC_OK)
-        err = fc_offer_survey_make(&run, &survey);
+        err = fc_offer_survey_compare(&run, &survey);
     /* Nothing is pending in a catalogue without links or evidence. Otherwise an entry is pending if
      * it appeared after the last batch, or a batch found it new (FRESH) but has not processed it
      * yet. */
@@ -325,7 +325,7 @@ static enum fc_err list_offers(struct listing *listing, struct fc_replica *repli
     if (err == FC_OK)
         err = fc_layer_generation(listing->run.layers, participant, &generation);
     if (err == FC_OK)
-        err = fc_layer_feed(listing->run.layers, generation, &docs);
+        err = fc_layer_feed_docs(listing->run.layers, generation, &docs);
     if (err == FC_OK && listing->keys)
         err = narrow_to_watchers(listing, participant, docs);
     for (struct fc_doc_walk walk = {.docs = docs}; err == FC_OK && fc_doc_walk_next(&walk);)
@@ -336,15 +336,16 @@ static enum fc_err list_offers(struct listing *listing, struct fc_replica *repli
     return err;
 }
 
-enum fc_err fc_attested_offers(struct fc_replica *replica, const struct fc_hash *participant,
-                               fc_attested_offer_each *each, void *ctx)
+enum fc_err fc_offers_each_attested(struct fc_replica *replica, const struct fc_hash *participant,
+                                    fc_attested_offer_each *each, void *ctx)
 {
     return list_offers(&(struct listing){.each = each, .ctx = ctx}, replica, participant);
 }
 
-enum fc_err fc_offers_bound_to(struct fc_replica *replica, const struct fc_hash *participant,
-                               const struct fc_hash *key_hashes, size_t count,
-                               fc_attested_offer_each *each, void *ctx)
+enum fc_err fc_offers_each_with_dependent_label(struct fc_replica *replica,
+                                                const struct fc_hash *participant,
+                                                const struct fc_hash *key_hashes, size_t count,
+                                                fc_attested_offer_each *each, void *ctx)
 {
     if (count == 0)
         return FC_OK;
@@ -408,8 +409,9 @@ static enum fc_err read_changes(struct fc_offer_layer *layer,
     return err;
 }
 
-enum fc_err fc_offer_changes(struct fc_replica *replica, struct fc_offer_changes_position *position,
-                             size_t max, struct fc_buf *out, bool *more)
+enum fc_err fc_offer_read_changes(struct fc_replica *replica,
+                                  struct fc_offer_changes_position *position, size_t max,
+                                  struct fc_buf *out, bool *more)
 {
     struct fc_offer_layer layer;
     *more = false;

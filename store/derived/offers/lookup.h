@@ -69,17 +69,16 @@ struct fc_attested_offer { /* valid during the callback */
 typedef enum fc_err fc_attested_offer_each(void *ctx, const struct fc_attested_offer *offer);
 
 /* Calls `each` for a participant's visible offers that have attestations, valid or not. */
-FC_MUST_USE enum fc_err fc_attested_offers(struct fc_replica *replica,
-                                           const struct fc_hash *participant,
-                                           fc_attested_offer_each *each, void *ctx);
+FC_MUST_USE enum fc_err fc_offers_each_attested(struct fc_replica *replica,
+                                                const struct fc_hash *participant,
+                                                fc_attested_offer_each *each, void *ctx);
 
 /* Calls `each` for the offers whose label depends on one of the `count` entries in `key_hashes`. A
  * label depends on the offer's own entry, and on the entries that the offer links. Only labels that
  * passed all checks are considered, including those that have expired or are not valid yet. */
-FC_MUST_USE enum fc_err fc_offers_bound_to(struct fc_replica *replica,
-                                           const struct fc_hash *participant,
-                                           const struct fc_hash *key_hashes, size_t count,
-                                           fc_attested_offer_each *each, void *ctx);
+FC_MUST_USE enum fc_err fc_offers_each_with_dependent_label(
+    struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *key_hashes,
+    size_t count, fc_attested_offer_each *each, void *ctx);
 
 /* A position in the log of offers whose supplement or attestations changed without a change to
  * their own entry. A position that is zeroed, or belongs to another build of the index, jumps to
@@ -93,8 +92,8 @@ struct fc_offer_changes_position {
 
 /* Appends the participant and key hash of up to `max` changed offers, and advances the position.
  * Sets `*more` if others remain. */
-FC_MUST_USE enum fc_err fc_offer_changes(struct fc_replica *replica,
-                                         struct fc_offer_changes_position *position, size_t max,
-                                         struct fc_buf *out, bool *more);
+FC_MUST_USE enum fc_err fc_offer_read_changes(struct fc_replica *replica,
+                                              struct fc_offer_changes_position *position,
+                                              size_t max, struct fc_buf *out, bool *more);
 
 #endif

@@ -123,8 +123,8 @@ static enum fc_err collect_attested(const struct fc_periods_query *query, bool c
     return flush_chunk(&collector, 0);
 }
 
-enum fc_err fc_periods_attested(const struct fc_periods_query *query, const struct fc_code *scheme,
-                                struct fc_docs *docs)
+enum fc_err fc_periods_find_attested(const struct fc_periods_query *query,
+                                     const struct fc_code *scheme, struct fc_docs *docs)
 {
     /* A filter needs both the counted list and the other one; see list_key. */
     const enum fc_err err = collect_attested(query, true, scheme, docs);

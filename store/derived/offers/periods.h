@@ -26,8 +26,9 @@ struct fc_periods_query {
 
 /* Adds the documents that are attested for a scheme, or for one of its editions or levels. Some
  * may be gone or hidden. */
-FC_MUST_USE enum fc_err fc_periods_attested(const struct fc_periods_query *query,
-                                            const struct fc_code *scheme, struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_periods_find_attested(const struct fc_periods_query *query,
+                                                 const struct fc_code *scheme,
+                                                 struct fc_docs *docs);
 
 /* Calls `each` with the attested documents of every scheme that facets count, which is a scheme
  * without its edition. An error from `each` stops the iteration and is returned. */

@@ -61,7 +61,7 @@ FC_MUST_USE enum fc_err fc_offer_counters_put(struct fc_index *index,
 /* -- sets of documents ------------------------------------------------------------------------- */
 
 enum fc_offer_set {
-    FC_OFFERS_SEEN,    /* visible at the last batch */
+    FC_OFFERS_VISIBLE, /* visible at the last batch */
     FC_OFFERS_ACTIVE,  /* visible and active at the last batch */
     FC_OFFERS_TRACKED, /* have stored results of a job */
     FC_OFFERS_DUE,     /* need a job */

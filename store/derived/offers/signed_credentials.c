@@ -134,7 +134,7 @@ static bool has_only_credentials(const struct fc_envelope *envelope)
     for (const struct fc_envelope_part *text = envelope->texts.first; text; text = text->next)
         if (!adds_nothing(envelope, text->json))
             return false;
-    return !envelope->selective;
+    return !envelope->has_sd_jwt;
 }
 
 enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena *arena,

@@ -37,8 +37,8 @@ static enum fc_err compare_documents(const struct fc_offer_layer *layer,
 {
     struct fc_docs *const *stored = out->stored.of;
     struct fc_docs *ended = difference(stored[FC_OFFERS_ACTIVE], layer->active);
-    out->appeared = difference(layer->visible, stored[FC_OFFERS_SEEN]);
-    out->vanished = difference(stored[FC_OFFERS_SEEN], layer->visible);
+    out->appeared = difference(layer->visible, stored[FC_OFFERS_VISIBLE]);
+    out->vanished = difference(stored[FC_OFFERS_VISIBLE], layer->visible);
     /* The status has changed if a document became or ceased to be active, but neither appeared nor
      * vanished. */
     out->status_changed = difference(layer->active, stored[FC_OFFERS_ACTIVE]);
@@ -52,7 +52,7 @@ static enum fc_err compare_documents(const struct fc_offer_layer *layer,
     return allocated ? FC_OK : FC_E_NOMEM;
 }
 
-enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_survey *out)
+enum fc_err fc_offer_survey_compare(struct fc_offer_run *run, struct fc_offer_survey *out)
 {
     struct fc_offer_layer *layer = run->layers;
     struct fc_span facts = {0};
@@ -70,7 +70,7 @@ enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_surve
                              fc_docs_count_and(out->appeared, layer->follow_up) > 0;
     if (!out->has_dependencies)
         return FC_OK;
-    err = fc_offer_facts_make(run, &out->facts);
+    err = fc_offer_facts_collect(run, &out->facts);
     if (err == FC_OK)
         err = fc_offer_row_get(layer->txn, fc_offer_key(FC_OFFER_ROW_FACTS), &facts);
     out->facts_changed = !fc_span_eq(facts, fc_buf_span(&out->facts));
@@ -208,7 +208,7 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
 {
     const struct fc_offer_layer *layer = run->layers;
     struct fc_docs *due = sets->of[FC_OFFERS_DUE];
-    assign_set(sets->of[FC_OFFERS_SEEN], layer->visible);
+    assign_set(sets->of[FC_OFFERS_VISIBLE], layer->visible);
     assign_set(sets->of[FC_OFFERS_ACTIVE], layer->active);
     if (!survey->has_dependencies)
         return FC_OK;

@@ -21,7 +21,8 @@ struct fc_offer_survey {                 /* all zero is empty */
 };
 
 /* Compares the run's snapshot with the stored sets. Finish `out` even after a failure. */
-FC_MUST_USE enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_survey *out);
+FC_MUST_USE enum fc_err fc_offer_survey_compare(struct fc_offer_run *run,
+                                                struct fc_offer_survey *out);
 void fc_offer_survey_finish(struct fc_offer_survey *survey);
 
 /* Estimates the number of jobs to come. It is 0 if and only if the stored rows are up to date. */

@@ -122,7 +122,7 @@ static enum fc_err find_kind(struct validation *run, const struct fc_statements 
 {
     struct fc_description about = {0};
     struct fc_describer describer = {
-        .arena = &run->validator->scratch, .statements = statements, .about = &about};
+        .arena = &run->validator->scratch, .statements = statements, .result = &about};
     fc_desc_map_nodes(&describer);
     if (describer.failed)
         return FC_E_NOMEM;

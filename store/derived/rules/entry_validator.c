@@ -12,8 +12,8 @@ void fc_entry_validator_finish(struct fc_entry_validator *entry_validator)
     fc_buf_finish(&entry_validator->row);
 }
 
-enum fc_err fc_entry_validator_enter(struct fc_entry_validator *entry_validator,
-                                     struct fc_replica **replica)
+enum fc_err fc_entry_validator_read_begin(struct fc_entry_validator *entry_validator,
+                                          struct fc_replica **replica)
 {
     *replica = entry_validator->replica;
     if (!entry_validator->reader)
@@ -21,19 +21,19 @@ enum fc_err fc_entry_validator_enter(struct fc_entry_validator *entry_validator,
     return fc_reader_begin(entry_validator->reader, replica);
 }
 
-void fc_entry_validator_leave(struct fc_entry_validator *entry_validator)
+void fc_entry_validator_read_end(struct fc_entry_validator *entry_validator)
 {
     if (entry_validator->reader)
         fc_reader_end(entry_validator->reader);
 }
 
-enum fc_err fc_entry_validator_load(struct fc_entry_validator *entry_validator, bool wait,
-                                    struct fc_error *error)
+enum fc_err fc_entry_validator_load_rules(struct fc_entry_validator *entry_validator, bool wait,
+                                          struct fc_error *error)
 {
     struct fc_ruleset_ruling ruling;
     struct fc_ruleset *rules = NULL;
     struct fc_replica *replica;
-    enum fc_err err = fc_entry_validator_enter(entry_validator, &replica);
+    enum fc_err err = fc_entry_validator_read_begin(entry_validator, &replica);
     if (err != FC_OK)
         return err;
     /* Replace the document validator unless it was made for the rule set that is in force now. */
@@ -43,7 +43,7 @@ enum fc_err fc_entry_validator_load(struct fc_entry_validator *entry_validator, 
         entry_validator->validator = NULL;
         err = fc_ruleset_in_force(replica, wait, &rules, error);
     }
-    fc_entry_validator_leave(entry_validator);
+    fc_entry_validator_read_end(entry_validator);
     if (err == FC_OK && rules) {
         entry_validator->rules = fc_ruleset_hash(rules);
         err = fc_document_validator_create(rules, &entry_validator->validator);
@@ -64,11 +64,11 @@ static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *conte
     struct fc_hash key_hash = fc_key_hash(key);
     struct fc_replica *replica;
     parts->was_called = true;
-    enum fc_err err = fc_entry_validator_enter(parts->entry_validator, &replica);
+    enum fc_err err = fc_entry_validator_read_begin(parts->entry_validator, &replica);
     if (err != FC_OK)
         return err;
     err = fc_replica_content(replica, parts->participant, &key_hash, content);
-    fc_entry_validator_leave(parts->entry_validator);
+    fc_entry_validator_read_end(parts->entry_validator);
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
@@ -79,7 +79,7 @@ static enum fc_err read_entry(struct fc_entry_validator *entry_validator,
                               struct fc_entry *entry)
 {
     struct fc_replica *replica;
-    enum fc_err err = fc_entry_validator_enter(entry_validator, &replica);
+    enum fc_err err = fc_entry_validator_read_begin(entry_validator, &replica);
     if (err != FC_OK)
         return err;
     fc_buf_clear(&entry_validator->row);
@@ -87,7 +87,7 @@ static enum fc_err read_entry(struct fc_entry_validator *entry_validator,
     err = fc_replica_entry(replica, participant, key_hash, &entry_validator->row, entry);
     if (err == FC_OK && entry->state == FC_CONTENT_PRESENT)
         err = fc_replica_content(replica, participant, key_hash, &entry_validator->content);
-    fc_entry_validator_leave(entry_validator);
+    fc_entry_validator_read_end(entry_validator);
     if (err != FC_E_CORRUPT && err != FC_E_WITHHELD)
         return err;
     entry->state = err == FC_E_WITHHELD ? FC_CONTENT_REFUSED : FC_CONTENT_MISSING;

@@ -21,15 +21,15 @@ struct fc_entry_validator {
 
 void fc_entry_validator_finish(struct fc_entry_validator *entry_validator);
 
-/* Provides the replica to read until fc_entry_validator_leave. Fails like fc_reader_begin. */
-FC_MUST_USE enum fc_err fc_entry_validator_enter(struct fc_entry_validator *entry_validator,
-                                                 struct fc_replica **replica);
-void fc_entry_validator_leave(struct fc_entry_validator *entry_validator);
+/* Provides the replica to read until fc_entry_validator_read_end. Fails like fc_reader_begin. */
+FC_MUST_USE enum fc_err fc_entry_validator_read_begin(struct fc_entry_validator *entry_validator,
+                                                      struct fc_replica **replica);
+void fc_entry_validator_read_end(struct fc_entry_validator *entry_validator);
 
 /* Loads the rules in force, unless they are loaded already. Waits and fails like
  * fc_ruleset_in_force. */
-FC_MUST_USE enum fc_err fc_entry_validator_load(struct fc_entry_validator *entry_validator,
-                                                bool wait, struct fc_error *error);
+FC_MUST_USE enum fc_err fc_entry_validator_load_rules(struct fc_entry_validator *entry_validator,
+                                                      bool wait, struct fc_error *error);
 
 struct fc_entry_validation { /* valid until the next entry is validated */
     enum fc_verdict verdict;
@@ -38,7 +38,7 @@ struct fc_entry_validation { /* valid until the next entry is validated */
     struct fc_conformance details;
 };
 
-/* Validates an entry, after fc_entry_validator_load. Returns FC_E_MISSING if there is no such
+/* Validates an entry, after fc_entry_validator_load_rules. Returns FC_E_MISSING if there is no such
  * entry, FC_E_NOMEM, or a store error. */
 FC_MUST_USE enum fc_err fc_entry_validator_run(struct fc_entry_validator *entry_validator,
                                                const struct fc_hash *participant,

@@ -168,7 +168,7 @@ static enum fc_err check_graph(struct loader *loader, uint32_t index)
     /* A file whose SHACL namespace is misspelt seems to have no shapes, and so becomes a
      * vocabulary. Look for such mistakes there too. */
     if (err == FC_OK && file->role == FC_RULESET_VOCABULARY)
-        err = fc_shape_mistakes(graph, warn_of_mistake, loader);
+        err = fc_shape_mistakes_report(graph, warn_of_mistake, loader);
     if (err == FC_OK && counts->statements == 0)
         err = fc_ruleset_file_fail(file, loader->error, "it has no statements");
     if (file->role == FC_RULESET_SHAPES)
@@ -225,7 +225,7 @@ static enum fc_err compile_kind(struct loader *loader, unsigned kind)
     if (fc_shacl_targeted_count(profile->shapes) == 0)
         warn(loader, "no shape for the kind \"%s\" has a target, so nothing is checked",
              fc_ruleset_kind_name(kind));
-    return fc_shape_mistakes(profile->graph, warn_of_mistake, loader);
+    return fc_shape_mistakes_report(profile->graph, warn_of_mistake, loader);
 }
 
 static enum fc_err decode_section(struct fc_ruleset *rules, struct fc_span data,

@@ -52,8 +52,8 @@ static enum fc_err parse_rdf(const struct fc_ruleset_file *file, struct fc_rdf *
         return fc_ruleset_file_fail(file, error, "its URL is not an absolute IRI");
 
     /* The base IRI is the file's URL or, if it has none, "file:///NAME". */
-    fc_rdf_format(base, sizeof base, "%s%.*s", file->url.len ? "" : "file:///", (int)location.len,
-                  (const char *)location.data);
+    fc_rdf_snprintf(base, sizeof base, "%s%.*s", file->url.len ? "" : "file:///", (int)location.len,
+                    (const char *)location.data);
     enum fc_err err = fc_rdf_read(graph, syntax, file->content, base, diagnostics, &problem);
     if (err == FC_E_FORMAT || err == FC_E_BOUND) {
         const char *text = problem.text[0] ? problem.text : fc_err_text(err);

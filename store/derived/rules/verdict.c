@@ -32,7 +32,7 @@ static enum fc_err read_stored_verdict(struct fc_verdict_sets *sets,
     if (err == FC_OK)
         err = fc_index_doc_find(sets->txn, feed.generation, key_hash, &doc);
     if (err == FC_OK)
-        err = fc_verdict_sets_of(sets, doc, out);
+        err = fc_verdict_sets_get(sets, doc, out);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
@@ -54,7 +54,7 @@ static enum fc_err count_visible(struct fc_verdict_sets *sets, struct fc_verdict
 {
     struct fc_docs *visible = fc_docs_create();
     /* The 0 selects the entries of all feeds. */
-    enum fc_err err = visible ? fc_verdict_sets_visible(sets, 0, visible) : FC_E_NOMEM;
+    enum fc_err err = visible ? fc_verdict_sets_add_visible(sets, 0, visible) : FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_verdict_sets_count(sets, visible, out->entries);
     fc_docs_destroy(visible);

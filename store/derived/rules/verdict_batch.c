@@ -79,7 +79,7 @@ static enum fc_err locate_entry(struct fc_txn *txn, uint32_t doc, struct due_ent
 static enum fc_err find_due(const struct fc_verdict_sets *sets, struct plan *plan)
 {
     struct fc_docs *docs = fc_docs_create();
-    enum fc_err err = docs ? fc_verdict_sets_visible(sets, 0, docs) : FC_E_NOMEM;
+    enum fc_err err = docs ? fc_verdict_sets_add_visible(sets, 0, docs) : FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_verdict_sets_keep_due(sets, docs);
     if (err == FC_OK) {
@@ -99,7 +99,7 @@ static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_entry_val
 {
     struct fc_verdict_sets sets;
     struct fc_replica *replica;
-    enum fc_err err = fc_entry_validator_enter(validator, &replica);
+    enum fc_err err = fc_entry_validator_read_begin(validator, &replica);
     if (err != FC_OK)
         return err;
     err = fc_verdict_sets_begin(&sets, replica);
@@ -112,7 +112,7 @@ static enum fc_err make_plan(struct fc_verdict_batch *batch, struct fc_entry_val
     if (err == FC_OK && !batch->more)
         err = find_due(&sets, plan);
     fc_verdict_sets_end(&sets);
-    fc_entry_validator_leave(validator);
+    fc_entry_validator_read_end(validator);
     return err;
 }
 
@@ -154,7 +154,7 @@ enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
 {
     batch->count = 0;
     batch->more = batch->outdated = false;
-    enum fc_err err = fc_entry_validator_load(validator, true, error);
+    enum fc_err err = fc_entry_validator_load_rules(validator, true, error);
     if (err != FC_OK)
         return err;
 
@@ -313,7 +313,7 @@ enum fc_err fc_verdict_catch_up(struct fc_replica *replica)
     if (!fc_verdict_mark(replica, &batch.mark))
         return FC_OK;
     enum fc_err err = FC_OK;
-    batch.more = fc_entry_validator_load(&validator, true, NULL) == FC_OK;
+    batch.more = fc_entry_validator_load_rules(&validator, true, NULL) == FC_OK;
     while (batch.more && err == FC_OK) {
         err = fc_verdict_batch_validate(&batch, &validator, NULL, NULL, NULL);
         if (err == FC_OK)

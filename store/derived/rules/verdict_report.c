@@ -58,7 +58,7 @@ enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash 
         return err;
 
     /* Validate the entry now. If the rules are unavailable, fall back on the stored verdict. */
-    err = restricted ? FC_OK : fc_entry_validator_load(&validator, wait, NULL);
+    err = restricted ? FC_OK : fc_entry_validator_load_rules(&validator, wait, NULL);
     if (err == FC_OK && !restricted)
         err = fc_entry_validator_run(&validator, participant, key_hash, &result);
     else if (are_rules_unavailable(err))
@@ -131,7 +131,7 @@ static enum fc_err narrow_to_keys(struct report *report, struct fc_span keys)
  * `report->docs`, because their stored violations may be out of date. */
 static enum fc_err count_entries(struct report *report)
 {
-    enum fc_err err = fc_verdict_sets_visible(&report->sets, report->generation, report->docs);
+    enum fc_err err = fc_verdict_sets_add_visible(&report->sets, report->generation, report->docs);
     if (err == FC_OK && report->scope->keys)
         err = narrow_to_keys(report, *report->scope->keys);
     if (err == FC_OK)
@@ -225,7 +225,8 @@ static enum fc_err describe_rows_of_doc(struct report *report, struct fc_entry_v
 static enum fc_err describe_rows(struct report *report, bool wait)
 {
     struct fc_entry_validator validator = {.replica = report->sets.replica};
-    enum fc_err err = report->count > 0 ? fc_entry_validator_load(&validator, wait, NULL) : FC_OK;
+    enum fc_err err =
+        report->count > 0 ? fc_entry_validator_load_rules(&validator, wait, NULL) : FC_OK;
     for (uint32_t i = 0; i < report->count && err == FC_OK; i++)
         if (report->rows[i].violation.len == 0)
             err = describe_rows_of_doc(report, &validator, report->rows[i].examples[0]);

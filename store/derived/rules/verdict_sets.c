@@ -51,8 +51,8 @@ static enum fc_err read_stamp(struct fc_verdict_sets *sets, struct fc_txn *txn)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_verdict_sets_within(struct fc_verdict_sets *sets, struct fc_replica *replica,
-                                   struct fc_txn *txn)
+enum fc_err fc_verdict_sets_open_in_txn(struct fc_verdict_sets *sets, struct fc_replica *replica,
+                                        struct fc_txn *txn)
 {
     bool usable = init_sets(sets, replica);
     sets->replica = replica;
@@ -78,8 +78,8 @@ void fc_verdict_sets_end(struct fc_verdict_sets *sets)
     sets->txn = NULL;
 }
 
-enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
-                               enum fc_verdict *out)
+enum fc_err fc_verdict_sets_get(const struct fc_verdict_sets *sets, uint32_t doc,
+                                enum fc_verdict *out)
 {
     *out = sets->has_rules ? FC_VERDICT_PENDING : FC_VERDICT_NONE;
     if (!sets->current)
@@ -130,8 +130,8 @@ static enum fc_err add_unmerged(struct fc_txn *txn, uint32_t generation, struct 
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets, uint32_t generation,
-                                    struct fc_docs *docs)
+enum fc_err fc_verdict_sets_add_visible(const struct fc_verdict_sets *sets, uint32_t generation,
+                                        struct fc_docs *docs)
 {
     /* FC_SET_SEEN holds the visible merged documents, and FC_INDEX_MERGED those of one
      * generation. */

@@ -33,8 +33,8 @@ FC_MUST_USE enum fc_err fc_verdict_sets_begin(struct fc_verdict_sets *sets,
                                               struct fc_replica *replica);
 
 /* Opens the sets in the caller's transaction, which comes from fc_index_view. Do not end them. */
-FC_MUST_USE enum fc_err fc_verdict_sets_within(struct fc_verdict_sets *sets,
-                                               struct fc_replica *replica, struct fc_txn *txn);
+FC_MUST_USE enum fc_err fc_verdict_sets_open_in_txn(struct fc_verdict_sets *sets,
+                                                    struct fc_replica *replica, struct fc_txn *txn);
 void fc_verdict_sets_end(struct fc_verdict_sets *sets);
 
 /* Computes the current stamp, from memory only. Returns false if there are no rules, or no usable
@@ -42,13 +42,13 @@ void fc_verdict_sets_end(struct fc_verdict_sets *sets);
 bool fc_verdict_stamp(const struct fc_replica *replica, struct fc_hash *stamp);
 
 /* Reads one document's verdict. */
-FC_MUST_USE enum fc_err fc_verdict_sets_of(const struct fc_verdict_sets *sets, uint32_t doc,
-                                           enum fc_verdict *out);
+FC_MUST_USE enum fc_err fc_verdict_sets_get(const struct fc_verdict_sets *sets, uint32_t doc,
+                                            enum fc_verdict *out);
 
 /* Adds the documents that searches can find to `docs`. `generation` selects the feed with that
  * generation number, and 0 selects all feeds. */
-FC_MUST_USE enum fc_err fc_verdict_sets_visible(const struct fc_verdict_sets *sets,
-                                                uint32_t generation, struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_verdict_sets_add_visible(const struct fc_verdict_sets *sets,
+                                                    uint32_t generation, struct fc_docs *docs);
 
 /* Keeps those of `docs` that have this verdict. */
 FC_MUST_USE enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets,

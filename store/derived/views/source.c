@@ -56,10 +56,10 @@ enum fc_err fc_derived_source_withholds(struct fc_replica *source,
     return err;
 }
 
-enum fc_err fc_derived_source_missing(struct fc_replica *source, uint32_t generation,
-                                      enum fc_err (*each)(void *ctx,
-                                                          const struct fc_hash *key_hash),
-                                      void *ctx)
+enum fc_err fc_derived_source_each_missing(struct fc_replica *source, uint32_t generation,
+                                           enum fc_err (*each)(void *ctx,
+                                                               const struct fc_hash *key_hash),
+                                           void *ctx)
 {
     struct fc_hash key_hash = {{0}};
     /* Each missing content has a row whose key ends in the entry's key hash. The bytes before that

@@ -49,7 +49,7 @@ FC_MUST_USE enum fc_err fc_change_scan_next(struct fc_replica *source,
 
 /* Calls back for each entry of a feed's generation whose content is missing. A return other than
  * FC_OK stops and is returned. */
-FC_MUST_USE enum fc_err fc_derived_source_missing(
+FC_MUST_USE enum fc_err fc_derived_source_each_missing(
     struct fc_replica *source, uint32_t generation,
     enum fc_err (*each)(void *ctx, const struct fc_hash *key_hash), void *ctx);
 

@@ -152,8 +152,8 @@ size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
                             char out[FC_INDEX_VALUE_BYTES]);
 
 /* Like fc_index_facet_value, using the cache. */
-size_t fc_facet_values_get(struct fc_facet_values *values, enum fc_facet facet, struct fc_span text,
-                           char out[FC_INDEX_VALUE_BYTES]);
+size_t fc_facet_normalise_cached(struct fc_facet_values *values, enum fc_facet facet,
+                                 struct fc_span text, char out[FC_INDEX_VALUE_BYTES]);
 
 /* Converts an RFC 3339 date or time to days since 1970-01-01. Returns false if it is invalid. */
 bool fc_index_day(struct fc_span text, int32_t *day);

@@ -22,7 +22,7 @@ static void record_validity(struct fc_analyser *analyser, struct fc_buf *periods
 {
     char key[FC_INDEX_VALUE_BYTES];
     const size_t len =
-        fc_facet_values_get(&analyser->values, FC_FACET_CERTIFIED, fc_span_str(name), key);
+        fc_facet_normalise_cached(&analyser->values, FC_FACET_CERTIFIED, fc_span_str(name), key);
     const struct validity_period period = {fc_lapse_scheme(fc_span(key, len)),
                                            certificate->first_day, certificate->last_day};
     fc_buf_append(periods, &period, sizeof period);

@@ -20,7 +20,7 @@ bool fc_terms_add_filter(struct fc_analyser *analyser, unsigned kind, struct fc_
 bool fc_terms_add_alias(struct fc_analyser *analyser, enum fc_facet facet, struct fc_span text)
 {
     char key[FC_INDEX_VALUE_BYTES];
-    size_t len = fc_facet_values_get(&analyser->values, facet, text, key);
+    size_t len = fc_facet_normalise_cached(&analyser->values, facet, text, key);
     return fc_terms_add_filter(analyser, facet, fc_span(key, len));
 }
 

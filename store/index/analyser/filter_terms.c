@@ -17,7 +17,7 @@ static void add_folded(struct fc_analyser *analyser, enum fc_facet facet, const 
         return;
     if (fc_iri_ok(text))
         text = fc_iri_local(text);
-    size_t len = fc_facet_values_get(&analyser->values, facet, fc_span_str(text), value);
+    size_t len = fc_facet_normalise_cached(&analyser->values, facet, fc_span_str(text), value);
     fc_terms_add_value(analyser, facet, fc_span(value, len));
 }
 

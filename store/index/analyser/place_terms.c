@@ -32,7 +32,7 @@ static void add_place_alias(struct fc_analyser *analyser, struct fc_span name)
 static void add_served_place(struct fc_analyser *analyser, struct fc_span name)
 {
     char key[FC_INDEX_VALUE_BYTES];
-    const size_t len = fc_facet_values_get(&analyser->values, FC_FACET_PLACE, name, key);
+    const size_t len = fc_facet_normalise_cached(&analyser->values, FC_FACET_PLACE, name, key);
     fc_terms_add_filter(analyser, FC_FILTER_SERVED, fc_span(key, len));
 }
 
@@ -120,7 +120,8 @@ static void add_hosting(struct fc_analyser *analyser, const struct fc_descriptio
             continue;
         }
         fc_terms_add_name(analyser, FC_FACET_HOSTING, sites.items[i], true);
-        if (fc_country_named(fc_span_str(sites.items[i]))) /* "Europe" may well be the Union */
+        if (fc_country_find_by_name(
+                fc_span_str(sites.items[i]))) /* "Europe" may well be the Union */
             fc_terms_add_alias(analyser, FC_FACET_HOSTING, fc_span_str("EU"));
     }
     if (!about->hosting_incomplete)

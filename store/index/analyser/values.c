@@ -75,8 +75,8 @@ bool fc_index_day(struct fc_span text, int32_t *day)
     return true;
 }
 
-size_t fc_facet_values_get(struct fc_facet_values *values, enum fc_facet facet, struct fc_span text,
-                           char out[FC_INDEX_VALUE_BYTES])
+size_t fc_facet_normalise_cached(struct fc_facet_values *values, enum fc_facet facet,
+                                 struct fc_span text, char out[FC_INDEX_VALUE_BYTES])
 {
     if (text.len == 0 || text.len > FC_FACET_INPUT_BYTES)
         return fc_index_facet_value(facet, text, out);

@@ -35,7 +35,7 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
     size_t part_count = fc_compound_parts(stemmer, language, word, parts);
     char marker = part_count > 0 ? FC_TERM_PART : FC_TERM_END;
     if (part_count == 0)
-        part_count = fc_compound_ends(stemmer, language, word, parts);
+        part_count = fc_compound_split_loosely(stemmer, language, word, parts);
     for (size_t i = 0; i < part_count; i++)
         count = append_term(out, count, fc_stem(stemmer, language, parts[i]), marker);
     return count;
@@ -43,7 +43,8 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
 
 uint32_t fc_word_terms_max(int language, size_t len)
 {
-    return len >= FC_COMPOUND_BYTES_MIN && fc_language_compounds(language) ? FC_WORD_TERMS_MAX : 1;
+    return len >= FC_COMPOUND_BYTES_MIN && fc_language_forms_compounds(language) ? FC_WORD_TERMS_MAX
+                                                                                 : 1;
 }
 
 /* Returns false if the word and its terms do not fit. */

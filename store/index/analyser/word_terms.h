@@ -12,7 +12,7 @@
 enum { FC_TERM_PART = 1 };
 
 /* Appended instead of FC_TERM_PART if the compound could not be split entirely into known words, so
- * that the parts are less certain (fc_compound_ends). Such parts match only in titles and
+ * that the parts are less certain (fc_compound_split_loosely). Such parts match only in titles and
  * keywords. */
 enum { FC_TERM_END = 2 };
 

@@ -39,7 +39,7 @@ static int find_language_row(int language)
     return -1;
 }
 
-bool fc_language_compounds(int language)
+bool fc_language_forms_compounds(int language)
 {
     return find_language_row(language) >= 0;
 }
@@ -163,8 +163,8 @@ static size_t known_suffix_start(const struct splitter *splitter, struct fc_span
     return 0;
 }
 
-size_t fc_compound_ends(struct fc_stemmer *stemmer, int language, struct fc_span word,
-                        struct fc_span parts[FC_COMPOUND_PARTS_MAX])
+size_t fc_compound_split_loosely(struct fc_stemmer *stemmer, int language, struct fc_span word,
+                                 struct fc_span parts[FC_COMPOUND_PARTS_MAX])
 {
     const struct splitter splitter = {stemmer, language, find_language_row(language), parts, true};
     if (splitter.row < 0 || word.len < FC_COMPOUND_BYTES_MIN || word.len > FC_WORD_BYTES_MAX)

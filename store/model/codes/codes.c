@@ -76,7 +76,7 @@ const struct fc_code_row *fc_code_next_phrase(enum fc_code_list list, const stru
     return row;
 }
 
-bool fc_code_narrows(const struct fc_code *code, const struct fc_code *broader)
+bool fc_code_is_in_family(const struct fc_code *code, const struct fc_code *broader)
 {
     return code->family && strcmp(code->family, broader->code) == 0;
 }
@@ -102,9 +102,9 @@ static bool add_phrase(struct parsed_name *parsed, const struct fc_code_row *row
     switch (row->role) {
     case FC_CODE_VALUE:
         /* A family and one of its versions agree, in either order, and the version is kept. */
-        if (!parsed->code || fc_code_narrows(&row->code, parsed->code))
+        if (!parsed->code || fc_code_is_in_family(&row->code, parsed->code))
             parsed->code = &row->code;
-        return parsed->code == &row->code || fc_code_narrows(parsed->code, &row->code);
+        return parsed->code == &row->code || fc_code_is_in_family(parsed->code, &row->code);
     case FC_CODE_VERSION:
         return merge_version(&parsed->version, row->code.code);
     case FC_CODE_PORT:

@@ -35,7 +35,7 @@ struct fc_code {
 const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text);
 
 /* Whether `broader` is the family of `code`, as "CC-BY" is that of "CC-BY-4.0". */
-bool fc_code_narrows(const struct fc_code *code, const struct fc_code *broader);
+bool fc_code_is_in_family(const struct fc_code *code, const struct fc_code *broader);
 
 /* Returns the code of the code's family, or NULL if it has none. */
 const struct fc_code *fc_code_broader(enum fc_code_list list, const struct fc_code *code);

@@ -42,9 +42,9 @@ static void add_mention(struct fc_license_mentions *found, const struct fc_code 
 {
     enum { CAPACITY = sizeof found->codes / sizeof found->codes[0] };
     for (unsigned i = 0; i < found->count; i++) {
-        if (fc_code_narrows(code, found->codes[i]))
+        if (fc_code_is_in_family(code, found->codes[i]))
             found->codes[i] = code;
-        if (found->codes[i] == code || fc_code_narrows(found->codes[i], code))
+        if (found->codes[i] == code || fc_code_is_in_family(found->codes[i], code))
             return;
     }
     if (found->count < CAPACITY)

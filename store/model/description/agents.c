@@ -70,7 +70,7 @@ static bool is_europe(const char *text)
     if (!text)
         return false;
     const struct fc_span name = fc_span_str(fc_iri_local(text));
-    return fc_country_named(name) && !fc_country_of_site(name);
+    return fc_country_find_by_name(name) && !fc_country_of_site(name);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
@@ -148,7 +148,7 @@ static struct fc_desc_texts organisation_of(struct fc_describer *describer,
         describer->budget -= fc_desc_object_cost(&name);
         fc_desc_add_texts(describer, &names, (struct fc_desc_objects){&name, 1});
     }
-    return fc_desc_texts_of(describer, &names);
+    return fc_desc_dedup_texts(describer, &names);
 }
 
 /* Fills in an agent from the node that describes it. `role` is the property by which the entry
@@ -165,7 +165,7 @@ static void read_agent_node(struct fc_describer *describer, const struct fc_desc
     if (agent->names.count == 0) {
         fc_desc_add_texts(describer, &names,
                           fc_desc_preferred_objects(describer, node, FC_PROP_CONTACT_NAME));
-        agent->names = fc_desc_texts_of(describer, &names);
+        agent->names = fc_desc_dedup_texts(describer, &names);
     }
     agent->country = fc_desc_country(describer, node);
     agent->email = first_valid_contact(describer, node, FC_PROP_EMAIL, fc_contact_email);
@@ -184,7 +184,7 @@ static const struct fc_desc_node *agent_node(struct fc_describer *describer,
     if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME))
         return node;
     struct fc_desc_objects inner = fc_desc_objects_of(describer, node, FC_PROP_CREDENTIAL_SUBJECT);
-    if (inner.count == 1 && inner.items[0].node && inner.items[0].node != describer->main)
+    if (inner.count == 1 && inner.items[0].node && inner.items[0].node != describer->subject)
         return inner.items[0].node;
     return node;
 }
@@ -198,17 +198,18 @@ static bool is_identified(const struct fc_desc_agent *agent)
  * both. The provider's name is then the legal name, or a name besides the preferred title. */
 static void read_shared_node(struct fc_describer *describer, struct fc_desc_agent *agent)
 {
-    struct fc_desc_objects titles = fc_desc_objects_of(describer, describer->main, FC_PROP_TITLE);
+    struct fc_desc_objects titles =
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_TITLE);
     struct fc_desc_list names = {0};
     fc_desc_add_texts(describer, &names,
-                      fc_desc_preferred_objects(describer, describer->main, FC_PROP_LEGAL_NAME));
+                      fc_desc_preferred_objects(describer, describer->subject, FC_PROP_LEGAL_NAME));
     bool has_legal_name = names.count > 0;
     /* A different rank means a different property, such as foaf:name beside dct:title. */
     for (uint32_t i = 1; !has_legal_name && i < titles.count; i++)
-        if (titles.items[i].rank != titles.items[0].rank)
+        if (titles.items[i].synonym_rank != titles.items[0].synonym_rank)
             fc_desc_add_texts(describer, &names, (struct fc_desc_objects){&titles.items[i], 1});
-    agent->names = fc_desc_texts_of(describer, &names);
-    agent->country = fc_desc_country(describer, describer->main);
+    agent->names = fc_desc_dedup_texts(describer, &names);
+    agent->country = fc_desc_country(describer, describer->subject);
 }
 
 static struct fc_desc_agent read_agent(struct fc_describer *describer,
@@ -217,7 +218,7 @@ static struct fc_desc_agent read_agent(struct fc_describer *describer,
     struct fc_desc_agent agent = {.iri = fc_desc_iri(describer, object)};
     const struct fc_desc_node *node = agent_node(describer, object);
     agent.node = node ? node->source : NULL;
-    if (node == describer->main && describer->class != FC_CLASS_PARTICIPANT)
+    if (node == describer->subject && describer->class != FC_CLASS_PARTICIPANT)
         read_shared_node(describer, &agent);
     else if (node)
         read_agent_node(describer, node, object->property, &agent);
@@ -234,7 +235,7 @@ static struct fc_desc_agent read_agent(struct fc_describer *describer,
     if (!is_identified(&agent) && object->text) {
         struct fc_desc_list names = {0};
         fc_desc_add_texts(describer, &names, (struct fc_desc_objects){object, 1});
-        agent.names = fc_desc_texts_of(describer, &names);
+        agent.names = fc_desc_dedup_texts(describer, &names);
     }
     return agent;
 }
@@ -246,7 +247,8 @@ static struct fc_desc_agents responsible_parties(struct fc_describer *describer)
     static const char *const roles[] = {"seller",           "publisher",   "provider",
                                         "resourceProvider", "owner",       "supplier",
                                         "vendor",           "distributor", "custodian"};
-    struct fc_desc_objects parties = fc_desc_objects_of(describer, describer->main, FC_PROP_PARTY);
+    struct fc_desc_objects parties =
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_PARTY);
     struct fc_desc_list agents = {0};
     for (size_t k = 0; agents.count == 0 && k < sizeof roles / sizeof roles[0]; k++) {
         for (uint32_t i = 0; i < parties.count; i++) {
@@ -284,7 +286,7 @@ static void order_authors(struct fc_describer *describer, struct fc_desc_agent *
                           uint32_t count)
 {
     enum { CREDITED_NAMES = 256 }; /* further ones are ignored */
-    const char *text = fc_stmt_text(fc_stmt_values_named(describer->main->source, "creditText"));
+    const char *text = fc_stmt_text(fc_stmt_values_named(describer->subject->source, "creditText"));
     for (uint32_t placed = 0, part = 0; text && *text && part < CREDITED_NAMES; part++) {
         const struct fc_span name = fc_span(text, strcspn(text, ";"));
         for (uint32_t i = placed; i < count; i++) {
@@ -301,7 +303,7 @@ static void order_authors(struct fc_describer *describer, struct fc_desc_agent *
 
 static struct fc_desc_agents read_agents(struct fc_describer *describer, enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->subject, property);
     struct fc_desc_list agents = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_agent agent = read_agent(describer, &objects.items[i]);
@@ -309,14 +311,14 @@ static struct fc_desc_agents read_agents(struct fc_describer *describer, enum fc
             fc_desc_append(describer, &agents, &agent, sizeof agent);
     }
     if (property == FC_PROP_CONTACT) { /* the subject's own addresses */
-        struct fc_desc_agent own = {.email = first_valid_contact(describer, describer->main,
+        struct fc_desc_agent own = {.email = first_valid_contact(describer, describer->subject,
                                                                  FC_PROP_EMAIL, fc_contact_email),
-                                    .phone = first_valid_contact(describer, describer->main,
+                                    .phone = first_valid_contact(describer, describer->subject,
                                                                  FC_PROP_PHONE, fc_contact_phone)};
         if (is_identified(&own))
             fc_desc_append(describer, &agents, &own, sizeof own);
     }
-    fc_desc_unique(describer, &agents, sizeof(struct fc_desc_agent), compare_agents);
+    fc_desc_dedup(describer, &agents, sizeof(struct fc_desc_agent), compare_agents);
     if (property == FC_PROP_CREATOR && agents.count > 1)
         order_authors(describer, agents.items, agents.count);
     return (struct fc_desc_agents){agents.items, agents.count};
@@ -360,7 +362,7 @@ static bool are_different_parties(const struct fc_desc_agent *a, const struct fc
  * instead. */
 static void choose_provider(struct fc_describer *describer, struct fc_desc_agents agents)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     struct fc_desc_agent chosen = agents.items[0];
     struct fc_desc_list names = {0};
     bool several = false;
@@ -374,7 +376,7 @@ static void choose_provider(struct fc_describer *describer, struct fc_desc_agent
             fc_desc_append(describer, &names, &agent->names.items[k], sizeof agent->names.items[k]);
     }
     if (agents.count > 1)
-        chosen.names = fc_desc_texts_of(describer, &names);
+        chosen.names = fc_desc_dedup_texts(describer, &names);
 
     about->several_providers = several || !is_one_name(chosen.names);
     /* A single node with unrelated names keeps its IRI and country, but gets no name. */
@@ -387,10 +389,10 @@ static void choose_provider(struct fc_describer *describer, struct fc_desc_agent
 static const char *address_part(struct fc_describer *describer, enum fc_property property)
 {
     struct fc_desc_objects addresses =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_ADDRESS);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_ADDRESS);
     const char *text = NULL;
     if (addresses.count == 0)
-        addresses = fc_desc_objects_of(describer, describer->main, FC_PROP_HEADQUARTERS);
+        addresses = fc_desc_objects_of(describer, describer->subject, FC_PROP_HEADQUARTERS);
     for (uint32_t i = 0; !text && i < addresses.count; i++)
         text = fc_desc_first_scalar(describer, fc_desc_node_of(describer, &addresses.items[i]),
                                     property);
@@ -399,9 +401,9 @@ static const char *address_part(struct fc_describer *describer, enum fc_property
 
 static void describe_participant(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     struct fc_desc_objects objects =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_REGISTRATION);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_REGISTRATION);
     struct fc_desc_list numbers = {0};
     about->street = address_part(describer, FC_PROP_STREET);
     about->postcode = address_part(describer, FC_PROP_POSTCODE);
@@ -413,19 +415,19 @@ static void describe_participant(struct fc_describer *describer)
         fc_desc_add_string(describer, &numbers,
                            number ? number : fc_desc_first_scalar(describer, node, FC_PROP_VALUE));
     }
-    about->registration_numbers = fc_desc_strings_of(describer, &numbers);
+    about->registration_numbers = fc_desc_dedup_strings(describer, &numbers);
 }
 
 /* A service without a contact is reached through its provider. */
 static void use_provider_as_contact(struct fc_describer *describer)
 {
-    const struct fc_desc_agent *provider = &describer->about->provider;
-    if (describer->about->contacts.count > 0 || !(provider->email || provider->phone))
+    const struct fc_desc_agent *provider = &describer->result->provider;
+    if (describer->result->contacts.count > 0 || !(provider->email || provider->phone))
         return;
     struct fc_desc_agent *contact = fc_desc_alloc(describer, sizeof *contact);
     if (contact) {
         *contact = (struct fc_desc_agent){.email = provider->email, .phone = provider->phone};
-        describer->about->contacts = (struct fc_desc_agents){contact, 1};
+        describer->result->contacts = (struct fc_desc_agents){contact, 1};
     }
 }
 
@@ -438,7 +440,7 @@ static bool is_from_linked_entry(const struct fc_stmt_node *node)
 
 void fc_describe_agents(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     struct fc_desc_agents publishers = read_agents(describer, FC_PROP_PUBLISHER);
     if (publishers.count > 0)
         about->publisher = publishers.items[0];
@@ -459,7 +461,7 @@ void fc_describe_agents(struct fc_describer *describer)
     if (strcmp(about->kind, "service") == 0)
         use_provider_as_contact(describer);
 
-    about->country = fc_desc_country(describer, describer->main);
+    about->country = fc_desc_country(describer, describer->subject);
     about->name_is_linked =
         about->provider.names.count > 0 && is_from_linked_entry(about->provider.node);
     about->country_is_linked =

@@ -32,19 +32,19 @@ static void add_value(struct fc_describer *describer, struct fc_desc_list *categ
  * its themes that are exactly a category. */
 void fc_describe_categories(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     struct fc_desc_list categories = {0};
     if (strcmp(about->kind, "service") != 0)
         return;
 
-    for (uint32_t i = 0; i < describer->main->source->type_count; i++)
-        add_category(describer, &categories, describer->main->source->types[i].local);
+    for (uint32_t i = 0; i < describer->subject->source->type_count; i++)
+        add_category(describer, &categories, describer->subject->source->types[i].local);
     for (uint32_t i = 0; about->credential && i < about->credential->type_count; i++)
         add_category(describer, &categories,
                      about->credential->types[i].local); /* as in Gaia-X Loire */
 
     struct fc_desc_objects stated =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_CATEGORY);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_CATEGORY);
     for (uint32_t i = 0; i < stated.count; i++) {
         struct fc_desc_value value;
         if (fc_desc_value(describer, &stated.items[i], FC_DESC_NO_CODES, &value))
@@ -56,7 +56,7 @@ void fc_describe_categories(struct fc_describer *describer)
 
     for (uint32_t i = 0; i < about->themes.count; i++)
         add_value(describer, &categories, &about->themes.items[i]);
-    about->categories = fc_desc_values_of(describer, &categories);
+    about->categories = fc_desc_dedup_values(describer, &categories);
 }
 
 /* Returns the node's status if it says that the offer is no longer current, such as "withdrawn".
@@ -64,7 +64,7 @@ void fc_describe_categories(struct fc_describer *describer)
 const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
                                         const struct fc_desc_node *node)
 {
-    if (describer->dialect == &fc_vocabulary_ocean && node && node == describer->main)
+    if (describer->dialect == &fc_vocabulary_ocean && node && node == describer->subject)
         return fc_ocean_lifecycle(node->source);
     struct fc_desc_objects objects = fc_desc_preferred_objects(describer, node, FC_PROP_LIFECYCLE);
     const struct fc_code *found = NULL;

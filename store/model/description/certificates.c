@@ -164,7 +164,7 @@ static void add_stated(struct fc_describer *describer, struct claims *claims,
     struct fc_desc_certificate certificate = {0};
     if (!fc_desc_value(describer, object, FC_DESC_NO_CODES, &certificate.name))
         return;
-    if (node && node != describer->main) {
+    if (node && node != describer->subject) {
         certificate.url = fc_desc_first_scalar(describer, node, FC_PROP_URL);
         certificate.auditor = auditor_of(describer, node);
         certificate.inactive = is_inactive(describer, node);
@@ -217,7 +217,7 @@ static const char *gcloud_answer(struct fc_describer *describer, const char *que
 {
     char name[64];
     (void)snprintf(name, sizeof name, "%s%s", question, suffix);
-    return fc_stmt_text(fc_stmt_values_named(describer->main->source, name));
+    return fc_stmt_text(fc_stmt_values_named(describer->subject->source, name));
 }
 
 /* G-Cloud asks a yes-or-no question for each scheme, and then who issued the certificate and when.
@@ -269,31 +269,31 @@ void fc_describe_certificates(struct fc_describer *describer)
 {
     struct claims claims = {0};
     struct fc_desc_objects objects =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_LABEL_LEVEL);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_LABEL_LEVEL);
     for (uint32_t i = 0; i < objects.count; i++)
         add_label_level(describer, &claims, &objects.items[i]);
-    objects = fc_desc_objects_of(describer, describer->main, FC_PROP_CERTIFICATION);
+    objects = fc_desc_objects_of(describer, describer->subject, FC_PROP_CERTIFICATION);
     for (uint32_t i = 0; i < objects.count; i++)
         add_stated(describer, &claims, &objects.items[i]);
-    objects = fc_desc_objects_of(describer, describer->main, FC_PROP_CHARACTERISTIC);
+    objects = fc_desc_objects_of(describer, describer->subject, FC_PROP_CHARACTERISTIC);
     for (uint32_t i = 0; i < objects.count; i++)
         add_characteristic(describer, &claims, fc_desc_node_of(describer, &objects.items[i]));
     /* FC_PROP_CERTIFIED_FLAG stands for G-Cloud's yes-or-no questions. */
-    if (fc_desc_has(describer->main, FC_PROP_CERTIFIED_FLAG))
+    if (fc_desc_has(describer->subject, FC_PROP_CERTIFIED_FLAG))
         add_gcloud_answers(describer, &claims);
 
     /* An entry that is itself an inactive certificate counts as withdrawn. */
-    if (fc_stmt_has_type_named(describer->main->source, "Certification") &&
-        is_inactive(describer, describer->main))
-        describer->about->lifecycle = fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));
+    if (fc_stmt_has_type_named(describer->subject->source, "Certification") &&
+        is_inactive(describer, describer->subject))
+        describer->result->lifecycle = fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));
     if (describer->failed)
         return;
 
-    fc_desc_unique(describer, &claims.names, sizeof(struct fc_desc_value), compare_names);
-    fc_desc_unique(describer, &claims.certificates, sizeof(struct fc_desc_certificate),
-                   compare_certificates);
-    describer->about->certifications =
+    fc_desc_dedup(describer, &claims.names, sizeof(struct fc_desc_value), compare_names);
+    fc_desc_dedup(describer, &claims.certificates, sizeof(struct fc_desc_certificate),
+                  compare_certificates);
+    describer->result->certifications =
         (struct fc_desc_values){claims.names.items, claims.names.count};
-    describer->about->certificates =
+    describer->result->certificates =
         (struct fc_desc_certificates){claims.certificates.items, claims.certificates.count};
 }

@@ -290,7 +290,7 @@ struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
     const bool has_nonzero_amount = charge.amount && strpbrk(charge.amount, "123456789");
     if (is_on_request(term) && !has_nonzero_amount)
         charge.amount = "on request";
-    if (node != describer->main && charge.amount)
+    if (node != describer->subject && charge.amount)
         charge.name = fc_desc_first_scalar(describer, node, FC_PROP_TITLE);
     return charge;
 }

@@ -116,7 +116,7 @@ static struct fc_desc_value read_value(struct fc_describer *describer,
 {
     struct fc_desc_value value = {.iri = fc_desc_iri(describer, object)};
     value.code = find_code(describer, list, value.iri);
-    if (node && node != describer->main)
+    if (node && node != describer->subject)
         read_value_node(describer, node, list, &value);
     if (!value.code && list == FC_CODES_LICENSE)
         value.code = license_by_type(describer, node);
@@ -212,7 +212,7 @@ struct fc_desc_values fc_desc_read_values(struct fc_describer *describer,
         return (struct fc_desc_values){0};
     struct fc_desc_list values = {0};
     fc_desc_add_values(describer, &values, fc_desc_objects_of(describer, node, property), list);
-    return fc_desc_values_of(describer, &values);
+    return fc_desc_dedup_values(describer, &values);
 }
 
 void fc_desc_add_coded(struct fc_describer *describer, struct fc_desc_list *values,
@@ -242,7 +242,8 @@ static void add_preferred(struct fc_describer *describer, struct fc_desc_list *v
     /* Each run of objects with the same rank comes from one property. */
     for (uint32_t i = 0, end = 0; i < objects.count && !has_code(values); i = end) {
         struct fc_desc_list candidates = {0};
-        while (end < objects.count && objects.items[end].rank == objects.items[i].rank)
+        while (end < objects.count &&
+               objects.items[end].synonym_rank == objects.items[i].synonym_rank)
             end++;
         fc_desc_add_values(describer, &candidates,
                            (struct fc_desc_objects){objects.items + i, end - i}, list);
@@ -259,9 +260,9 @@ static void add_license(struct fc_describer *describer, struct fc_desc_list *val
     struct fc_desc_value *items = values->items;
     for (uint32_t i = 0; i < values->count && fc_desc_spend_budget(describer); i++) {
         const struct fc_code *known = items[i].code;
-        if (known && fc_code_narrows(value.code, known))
+        if (known && fc_code_is_in_family(value.code, known))
             items[i] = value;
-        if (known && (items[i].code == value.code || fc_code_narrows(known, value.code)))
+        if (known && (items[i].code == value.code || fc_code_is_in_family(known, value.code)))
             return;
     }
     fc_desc_append(describer, values, &value, sizeof value);
@@ -327,7 +328,7 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
             add_named_licenses(describer, &values, value);
         }
     }
-    return fc_desc_values_of(describer, &values);
+    return fc_desc_dedup_values(describer, &values);
 }
 
 struct fc_desc_values fc_desc_formats(struct fc_describer *describer,
@@ -347,5 +348,5 @@ struct fc_desc_values fc_desc_formats(struct fc_describer *describer,
             if (format_count == 0 || items[i].code)
                 fc_desc_append(describer, &values, &items[i], sizeof *items);
     }
-    return fc_desc_values_of(describer, &values);
+    return fc_desc_dedup_values(describer, &values);
 }

@@ -89,7 +89,7 @@ static void warn_no_date(struct fc_describer *describer, const char *text)
 {
     fc_desc_add_string(describer, &describer->warnings,
                        fc_desc_printf(describer, "\"%s\" is not a date; write dates as YYYY-MM-DD",
-                                      fc_summary_text(describer, text, DATE_BYTES)));
+                                      fc_summary_truncate(describer, text, DATE_BYTES)));
 }
 
 /* Returns the earliest date that the node has for the property, or with `latest` the latest. A
@@ -101,7 +101,7 @@ const char *fc_desc_read_date(struct fc_describer *describer, const struct fc_de
     struct fc_desc_objects objects = fc_desc_objects_of(describer, node, property);
     const char *best = NULL;
     for (uint32_t i = 0; i < objects.count; i++) {
-        if (best && objects.items[i].rank != objects.items[i - 1].rank)
+        if (best && objects.items[i].synonym_rank != objects.items[i - 1].synonym_rank)
             break; /* the remaining properties are less preferred */
         const char *text = date_text(describer, &objects.items[i]);
         const char *date = fc_desc_iso_date(describer, text);
@@ -167,7 +167,8 @@ static int compare_periods(const void *a, const void *b)
  * states without a nested period. */
 static void describe_periods(struct fc_describer *describer, struct fc_desc_period direct_period)
 {
-    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, FC_PROP_PERIOD);
+    struct fc_desc_objects objects =
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_PERIOD);
     struct fc_desc_list periods = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_period period = period_of(describer, &objects.items[i]);
@@ -179,10 +180,10 @@ static void describe_periods(struct fc_describer *describer, struct fc_desc_peri
 
     if (periods.count > 1) {
         qsort(periods.items, periods.count, sizeof direct_period, compare_periods);
-        fc_desc_unique(describer, &periods, sizeof direct_period, compare_periods);
+        fc_desc_dedup(describer, &periods, sizeof direct_period, compare_periods);
     }
-    describer->about->periods = periods.items;
-    describer->about->period_count = periods.count;
+    describer->result->periods = periods.items;
+    describer->result->period_count = periods.count;
 }
 
 /* Returns the start or end of validity from the verifiable credential around the subject, else from
@@ -193,20 +194,20 @@ static const char *read_validity_date(struct fc_describer *describer, enum fc_pr
     bool latest = property == FC_PROP_VALID_UNTIL;
     const char *date = fc_desc_read_date(describer, describer->credential, property, latest);
     if (!date)
-        date = fc_desc_read_date(describer, describer->main, property, latest);
+        date = fc_desc_read_date(describer, describer->subject, property, latest);
     return date ? date : fallback;
 }
 
 void fc_describe_dates(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     bool is_dataset = describer->class == FC_CLASS_DATASET;
     /* A dataset's own start and end are the time that it covers; any other subject's are its
      * validity. */
-    struct fc_desc_period direct_period = period_of_node(describer, describer->main);
+    struct fc_desc_period direct_period = period_of_node(describer, describer->subject);
     struct fc_desc_period valid = is_dataset ? (struct fc_desc_period){0} : direct_period;
     struct fc_desc_objects stated =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_VALIDITY);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_VALIDITY);
     if (stated.count > 0) {
         valid = period_of(describer, stated.items);
         /* For a single date, parse_period returns the same pointer twice. That date is the end. */
@@ -214,10 +215,10 @@ void fc_describe_dates(struct fc_describer *describer)
     }
     describe_periods(describer, is_dataset ? direct_period : (struct fc_desc_period){0});
 
-    about->issued = fc_desc_read_date(describer, describer->main, FC_PROP_ISSUED, false);
+    about->issued = fc_desc_read_date(describer, describer->subject, FC_PROP_ISSUED, false);
     if (!about->issued)
-        about->issued = fc_desc_read_date(describer, describer->main, FC_PROP_RELEASED, false);
-    about->modified = fc_desc_read_date(describer, describer->main, FC_PROP_MODIFIED, true);
+        about->issued = fc_desc_read_date(describer, describer->subject, FC_PROP_RELEASED, false);
+    about->modified = fc_desc_read_date(describer, describer->subject, FC_PROP_MODIFIED, true);
     about->valid_from = read_validity_date(describer, FC_PROP_VALID_FROM, valid.start);
     about->valid_until = read_validity_date(describer, FC_PROP_VALID_UNTIL, valid.end);
 }

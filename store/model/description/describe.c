@@ -32,7 +32,7 @@ static void split_keywords(struct fc_describer *describer, struct fc_desc_list *
 static void add_keywords(struct fc_describer *describer, struct fc_desc_list *keywords,
                          enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->subject, property);
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
         struct fc_desc_value value;
@@ -53,28 +53,28 @@ static void add_keywords(struct fc_describer *describer, struct fc_desc_list *ke
 static struct fc_desc_texts titles_of(struct fc_describer *describer)
 {
     struct fc_desc_objects legal_names =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_LEGAL_NAME);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_LEGAL_NAME);
     struct fc_desc_list titles = {0};
-    if (legal_names.count > 0 && fc_document_is_offer(fc_span_str(describer->about->kind))) {
+    if (legal_names.count > 0 && fc_document_is_offer(fc_span_str(describer->result->kind))) {
         fc_desc_add_texts(describer, &titles,
-                          fc_desc_preferred_objects(describer, describer->main, FC_PROP_TITLE));
+                          fc_desc_preferred_objects(describer, describer->subject, FC_PROP_TITLE));
         if (titles.count > 0 || legal_names.items[0].is_used)
-            return fc_desc_texts_of(describer, &titles);
+            return fc_desc_dedup_texts(describer, &titles);
     }
-    return fc_desc_names(describer, describer->main);
+    return fc_desc_names(describer, describer->subject);
 }
 
 /* Sets the titles, descriptions and keywords. Names that nothing has used become alternative
  * titles, so this must run after fc_describe_agents has taken the provider's. */
 static void describe_texts(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     struct fc_desc_list names = {0};
     struct fc_desc_list keywords = {0};
     about->titles = titles_of(describer);
     about->titles =
         about->titles.count > 0 ? about->titles : fc_desc_names(describer, describer->credential);
-    about->descriptions = fc_desc_descriptions(describer, describer->main);
+    about->descriptions = fc_desc_descriptions(describer, describer->subject);
     if (about->descriptions.count == 0)
         about->descriptions = fc_desc_descriptions(describer, describer->credential);
 
@@ -84,13 +84,14 @@ static void describe_texts(struct fc_describer *describer)
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ALTERNATIVE_TITLE, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL);
          *property; property++) {
-        struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, *property);
+        struct fc_desc_objects objects =
+            fc_desc_objects_of(describer, describer->subject, *property);
         for (uint32_t i = 0; i < objects.count; i++)
             if (!objects.items[i].is_used)
                 fc_desc_add_texts(describer, &names,
                                   (struct fc_desc_objects){&objects.items[i], 1});
     }
-    struct fc_desc_texts all = fc_desc_texts_of(describer, &names);
+    struct fc_desc_texts all = fc_desc_dedup_texts(describer, &names);
     if (all.count > about->titles.count) {
         about->alternative_titles = (struct fc_desc_texts){all.items + about->titles.count,
                                                            all.count - about->titles.count};
@@ -98,7 +99,7 @@ static void describe_texts(struct fc_describer *describer)
 
     add_keywords(describer, &keywords, FC_PROP_KEYWORD);
     add_keywords(describer, &keywords, FC_PROP_KEYWORD_LIST);
-    about->keywords = fc_desc_texts_of(describer, &keywords);
+    about->keywords = fc_desc_dedup_texts(describer, &keywords);
 }
 
 /* Returns the values of a property of the main subject as strings. Each is an expanded IRI, else a
@@ -106,7 +107,7 @@ static void describe_texts(struct fc_describer *describer)
 static struct fc_desc_strings read_scalars(struct fc_describer *describer,
                                            enum fc_property property)
 {
-    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->main, property);
+    struct fc_desc_objects objects = fc_desc_objects_of(describer, describer->subject, property);
     struct fc_desc_list list = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_object *object = &objects.items[i];
@@ -117,7 +118,7 @@ static struct fc_desc_strings read_scalars(struct fc_describer *describer,
                            text ? text
                                 : fc_desc_first_scalar(describer, object->node, FC_PROP_URL));
     }
-    return fc_desc_strings_of(describer, &list);
+    return fc_desc_dedup_strings(describer, &list);
 }
 
 /* A search callback that merges the node's statement about personal data into the flag at `ctx`.
@@ -139,17 +140,17 @@ static struct fc_desc_values inherited_values(struct fc_describer *describer,
                                               enum fc_property property, int list)
 {
     struct fc_desc_list values = {0};
-    fc_desc_add_values(describer, &values, fc_desc_objects_of(describer, describer->main, property),
-                       list);
+    fc_desc_add_values(describer, &values,
+                       fc_desc_objects_of(describer, describer->subject, property), list);
     bool own_values_suffice = values.count > 0 && property != FC_PROP_LEGISLATION;
-    for (uint32_t i = 0; !own_values_suffice && i < describer->about->distribution_count; i++) {
-        const struct fc_stmt_node *node = describer->about->distributions[i].node;
+    for (uint32_t i = 0; !own_values_suffice && i < describer->result->distribution_count; i++) {
+        const struct fc_stmt_node *node = describer->result->distributions[i].node;
         if (node)
             fc_desc_add_values(
                 describer, &values,
                 fc_desc_objects_of(describer, &describer->nodes[node->number], property), list);
     }
-    return fc_desc_values_of(describer, &values);
+    return fc_desc_dedup_values(describer, &values);
 }
 
 /* Sorts out the general statements of rights (dct:rights). A known access right is used as such if
@@ -157,7 +158,7 @@ static struct fc_desc_values inherited_values(struct fc_describer *describer,
  * `rights`. */
 static void describe_rights(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     struct fc_desc_values stated = inherited_values(describer, FC_PROP_RIGHTS, FC_DESC_NO_CODES);
     struct fc_desc_list access = {0};
     struct fc_desc_list others = {0};
@@ -178,10 +179,10 @@ static void describe_rights(struct fc_describer *describer)
             fc_desc_append(describer, &others, &value, sizeof value);
     }
 
-    about->rights = fc_desc_values_of(describer, &others);
+    about->rights = fc_desc_dedup_values(describer, &others);
     about->access_rights = inherited_values(describer, FC_PROP_ACCESS_RIGHTS, FC_CODES_ACCESS);
     if (about->access_rights.count == 0)
-        about->access_rights = fc_desc_values_of(describer, &access);
+        about->access_rights = fc_desc_dedup_values(describer, &access);
 }
 
 /* Adds the node's data standards (mobilityDCAT-AP). Germany's access point for mobility data wraps
@@ -209,21 +210,21 @@ static struct fc_desc_values standards_of(struct fc_describer *describer)
 {
     struct fc_desc_list standards = {0};
     fc_desc_add_values(describer, &standards,
-                       fc_desc_objects_of(describer, describer->main, FC_PROP_STANDARD),
+                       fc_desc_objects_of(describer, describer->subject, FC_PROP_STANDARD),
                        FC_DESC_NO_CODES);
-    add_data_standards(describer, &standards, describer->main);
-    for (uint32_t i = 0; i < describer->about->distribution_count; i++) {
-        const struct fc_stmt_node *node = describer->about->distributions[i].node;
+    add_data_standards(describer, &standards, describer->subject);
+    for (uint32_t i = 0; i < describer->result->distribution_count; i++) {
+        const struct fc_stmt_node *node = describer->result->distributions[i].node;
         if (node)
             add_data_standards(describer, &standards, &describer->nodes[node->number]);
     }
-    return fc_desc_values_of(describer, &standards);
+    return fc_desc_dedup_values(describer, &standards);
 }
 
 static void describe_values(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
-    const struct fc_desc_node *node = describer->main;
+    struct fc_description *about = describer->result;
+    const struct fc_desc_node *node = describer->subject;
     about->identifiers = read_scalars(describer, FC_PROP_IDENTIFIER);
     about->sources = read_scalars(describer, FC_PROP_SOURCE);
     about->version = fc_desc_first_scalar(describer, node, FC_PROP_VERSION);
@@ -266,7 +267,8 @@ static bool has_language(struct fc_desc_texts texts, const char *code)
  * which normalises their tags. */
 static const char *translated_from(struct fc_describer *describer)
 {
-    struct fc_desc_objects titles = fc_desc_objects_of(describer, describer->main, FC_PROP_TITLE);
+    struct fc_desc_objects titles =
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_TITLE);
     for (uint32_t i = 0; i < titles.count; i++) {
         const char *source =
             titles.items[i].language ? strstr(titles.items[i].language, "-t-") : NULL;
@@ -293,12 +295,12 @@ static unsigned original_language_score(const char *code)
  * likeliest original. If none is declared, the language tag of a title or description is used. */
 static const char *guess_language(struct fc_describer *describer)
 {
-    const struct fc_description *about = describer->about;
+    const struct fc_description *about = describer->result;
     struct fc_desc_texts texts = about->titles;
     if (texts.count == 0 || !texts.items[0].language)
         texts = about->descriptions;
     struct fc_desc_objects stated =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_LANGUAGE);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_LANGUAGE);
     /* Only the items of a list or of a plain JSON array have a position. */
     bool ordered = stated.count > 0 && stated.items[0].position > 0;
     const char *best = NULL;
@@ -330,10 +332,10 @@ void fc_describe(struct fc_describer *describer)
     if (describer->failed)
         return;
     fc_describe_subject(describer);
-    if (describer->main)
+    if (describer->subject)
         fc_describe_links(describer);
-    if (describer->main) { /* following links clears it if memory runs out */
-        fc_desc_merge_sections(describer, describer->main);
+    if (describer->subject) { /* following links clears it if memory runs out */
+        fc_desc_merge_sections(describer, describer->subject);
         const char *source_language = translated_from(describer);
         fc_describe_agents(describer);
         describe_texts(describer);
@@ -350,7 +352,7 @@ void fc_describe(struct fc_describer *describer)
         describe_values(describer);
         fc_describe_categories(describer);
         fc_describe_supporting(describer);
-        describer->about->language = source_language ? source_language : guess_language(describer);
+        describer->result->language = source_language ? source_language : guess_language(describer);
     }
     fc_describe_other_texts(describer);
     fc_describe_warnings(describer);

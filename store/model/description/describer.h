@@ -26,7 +26,7 @@ struct fc_desc_object {
     struct fc_desc_node *node; /* NULL for a literal */
     uint32_t position;         /* from 1 in a list or plain JSON array; 0 if unordered */
     uint32_t len;              /* of the text or the node's id, as written */
-    uint16_t rank;             /* among synonyms of the property, the lowest is preferred */
+    uint16_t synonym_rank;     /* among synonyms of the property, the lowest is preferred */
     uint8_t property;          /* enum fc_property */
     bool is_used;              /* a field has used it, so it is left out of `other_texts` */
     bool is_plain_text;        /* `text` has been converted to plain text */
@@ -76,11 +76,11 @@ struct fc_describer {
     struct fc_desc_cache *cache; /* may be NULL */
     const struct fc_statements *statements;
     const struct fc_document_extras *extras; /* may be NULL */
-    struct fc_description *about;            /* the result */
+    struct fc_description *result;           /* the result */
     struct fc_desc_node *nodes;              /* indexed by the `number` of the parsed node */
     /* The subject that the entry is about, and the credential that states it. Either may be
      * NULL. */
-    struct fc_desc_node *main, *credential;
+    struct fc_desc_node *subject, *credential;
     enum fc_term_class class;            /* the main subject's class */
     const struct fc_vocabulary *dialect; /* a format with its own names, such as Ocean's; or NULL */
     struct fc_desc_list warnings;        /* strings */
@@ -123,8 +123,8 @@ void fc_desc_add_string(struct fc_describer *describer, struct fc_desc_list *lis
                         const char *text);
 
 /* Removes duplicates; the first of each keeps its place. */
-void fc_desc_unique(struct fc_describer *describer, struct fc_desc_list *list, size_t bytes,
-                    int (*compare)(const void *, const void *));
+void fc_desc_dedup(struct fc_describer *describer, struct fc_desc_list *list, size_t bytes,
+                   int (*compare)(const void *, const void *));
 int fc_desc_compare(const char *a, const char *b); /* strcmp, with NULL last */
 
 /* Compares two struct fc_desc_text. */
@@ -135,10 +135,11 @@ const char *fc_desc_join(struct fc_describer *describer, struct fc_desc_strings 
                          const char *separator);
 
 /* These remove duplicates from a list, and return its items with their type. */
-struct fc_desc_strings fc_desc_strings_of(struct fc_describer *describer,
-                                          struct fc_desc_list *list);
-struct fc_desc_texts fc_desc_texts_of(struct fc_describer *describer, struct fc_desc_list *list);
-struct fc_desc_values fc_desc_values_of(struct fc_describer *describer, struct fc_desc_list *list);
+struct fc_desc_strings fc_desc_dedup_strings(struct fc_describer *describer,
+                                             struct fc_desc_list *list);
+struct fc_desc_texts fc_desc_dedup_texts(struct fc_describer *describer, struct fc_desc_list *list);
+struct fc_desc_values fc_desc_dedup_values(struct fc_describer *describer,
+                                           struct fc_desc_list *list);
 
 /* -- nodes (nodes.c, node_lookup.c) ------------------------------------------------------------ */
 
@@ -338,7 +339,7 @@ enum {
 };
 
 /* Returns the text itself, or a truncated copy if it is too long. Accepts NULL. */
-char *fc_summary_text(struct fc_describer *describer, const char *text, size_t bytes_max);
+char *fc_summary_truncate(struct fc_describer *describer, const char *text, size_t bytes_max);
 
 /* Returns a value's label, preferably in English, else its IRI, else its code. */
 const char *fc_summary_label(const struct fc_describer *describer,

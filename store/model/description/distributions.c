@@ -83,7 +83,7 @@ static struct fc_desc_strings read_addresses(struct fc_describer *describer,
 {
     struct fc_desc_list list = {0};
     fc_desc_add_addresses(describer, &list, node, properties, web_only);
-    return fc_desc_strings_of(describer, &list);
+    return fc_desc_dedup_strings(describer, &list);
 }
 
 /* Reads one file, or with `service` one service. `node` is the RDF node that describes it, or NULL
@@ -109,7 +109,7 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *descri
         struct fc_desc_list protocols = {0};
         fc_desc_add_coded(describer, &protocols,
                           fc_desc_objects_of(describer, node, FC_PROP_STANDARD), FC_CODES_FORMAT);
-        out.formats = fc_desc_values_of(describer, &protocols);
+        out.formats = fc_desc_dedup_values(describer, &protocols);
     }
     out.licenses = fc_desc_licenses(describer, node);
     out.policies = fc_desc_read_policies(describer, node);
@@ -134,7 +134,7 @@ static void add_distributions(struct fc_describer *describer, struct fc_desc_lis
         const char *iri = fc_desc_iri(describer, &objects.items[i]);
         /* A text that is not an IRI counts as unused, which leaves it to the full-text search. */
         objects.items[i].is_used = iri != NULL;
-        const bool is_usable = node ? node != describer->main : iri != NULL;
+        const bool is_usable = node ? node != describer->subject : iri != NULL;
         if (!is_usable || (target && target->is_listed))
             continue;
         if (target)
@@ -225,7 +225,7 @@ static const struct fc_desc_node *dataset_of(struct fc_describer *describer)
                          ? fc_desc_copy(describer, (const char *)dataset_key.data, dataset_key.len)
                          : NULL;
     const struct fc_stmt_node *node = id ? fc_statements_find(describer->statements, id) : NULL;
-    return node ? &describer->nodes[node->number] : describer->main;
+    return node ? &describer->nodes[node->number] : describer->subject;
 }
 
 /* Adds the services that link to the dataset (dcat:servesDataset), rather than being linked from
@@ -290,15 +290,15 @@ static void add_services_of(struct fc_describer *describer, struct fc_desc_list 
         struct fc_desc_list formats = {0};
         add_values(describer, &formats, items[file_index].formats);
         add_values(describer, &formats, items[first_service].formats);
-        items[file_index].formats = fc_desc_values_of(describer, &formats);
+        items[file_index].formats = fc_desc_dedup_values(describer, &formats);
         list->count = first_service;
     }
 }
 
 static void warn_of_relative_urls(struct fc_describer *describer)
 {
-    for (uint32_t i = 0; i < describer->about->distribution_count; i++) {
-        const struct fc_desc_distribution *file = &describer->about->distributions[i];
+    for (uint32_t i = 0; i < describer->result->distribution_count; i++) {
+        const struct fc_desc_distribution *file = &describer->result->distributions[i];
         const char *url = file->service ? NULL : fc_desc_distribution_url(file);
         if (url && !strchr(url, ':')) {
             fc_desc_add_string(
@@ -306,7 +306,7 @@ static void warn_of_relative_urls(struct fc_describer *describer)
                 fc_desc_printf(describer,
                                "the file URL \"%s\" is relative, so nobody can download it; "
                                "write all file URLs in full, as https://...",
-                               fc_summary_text(describer, url, FC_SUMMARY_WORD_BYTES_MAX)));
+                               fc_summary_truncate(describer, url, FC_SUMMARY_WORD_BYTES_MAX)));
             return;
         }
     }
@@ -330,7 +330,7 @@ static void list_distributions(struct fc_describer *describer)
     uint32_t file_count = list.count;
     /* The "service" members of a DID document are not distributions, unless the document is an
      * asset in a dialect such as Ocean Protocol's. */
-    if (!describer->statements->did || describer->dialect)
+    if (!describer->statements->is_did_document || describer->dialect)
         add_distributions(describer, &list, fc_desc_objects_of(describer, dataset, FC_PROP_SERVICE),
                           true);
     for (uint32_t i = 0; i < file_count; i++)
@@ -343,8 +343,8 @@ static void list_distributions(struct fc_describer *describer)
     for (uint32_t i = 0; i < list.count; i++)
         items[i].number = i;
     sort_distributions(describer, items, file_count, true);
-    describer->about->distributions = items;
-    describer->about->distribution_count = list.count;
+    describer->result->distributions = items;
+    describer->result->distribution_count = list.count;
 }
 
 /* A callback for fc_desc_search, like add_documentation below. It appends what the node states to
@@ -399,9 +399,9 @@ static bool find_connector(struct fc_describer *describer, struct fc_desc_node *
             read_addresses(describer, node, FC_PROPS(FC_PROP_ENDPOINT), false);
         if (urls.count == 0 && !*is_dataspace_document)
             urls = read_addresses(describer, node, FC_PROPS(FC_PROP_ACCESS_URL), false);
-        describer->about->connector = urls.count > 0 ? urls.items[0] : NULL;
+        describer->result->connector = urls.count > 0 ? urls.items[0] : NULL;
     }
-    return describer->about->connector != NULL;
+    return describer->result->connector != NULL;
 }
 
 /* Sets the entry's endpoints, home pages, documentation and connector. If the entry itself does not
@@ -409,24 +409,24 @@ static bool find_connector(struct fc_describer *describer, struct fc_desc_node *
  * links away. */
 static void describe_addresses(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     const enum fc_property *via = FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_SERVICE, FC_PROP_DISTRIBUTION);
     struct fc_desc_list documentation = {0};
     bool is_dataspace_document = fc_desc_uses_context(describer->statements, "w3id.org/dspace");
-    about->endpoints = read_addresses(describer, describer->main,
+    about->endpoints = read_addresses(describer, describer->subject,
                                       FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
     about->homepages = read_addresses(
-        describer, describer->main,
+        describer, describer->subject,
         FC_PROPS(FC_PROP_LANDING_PAGE, FC_PROP_HOMEPAGE, FC_PROP_URL, FC_PROP_PAGE), true);
 
     const struct fc_desc_search for_documentation = {
         .via = via, .read = add_documentation, .ctx = &documentation, .hops = 3, .find_all = true};
-    fc_desc_search(describer, describer->main, &for_documentation);
-    about->documentation = fc_desc_strings_of(describer, &documentation);
+    fc_desc_search(describer, describer->subject, &for_documentation);
+    about->documentation = fc_desc_dedup_strings(describer, &documentation);
 
     const struct fc_desc_search for_connector = {
         .via = via, .read = find_connector, .ctx = &is_dataspace_document, .hops = 3};
-    fc_desc_search(describer, describer->main, &for_connector);
+    fc_desc_search(describer, describer->subject, &for_connector);
 }
 
 /* A callback for fc_desc_search that appends those of the node's licences that are not known to be
@@ -434,7 +434,7 @@ static void describe_addresses(struct fc_describer *describer)
 static bool add_closed_licenses(struct fc_describer *describer, struct fc_desc_node *node,
                                 void *list)
 {
-    if (node == describer->main)
+    if (node == describer->subject)
         return false;
     struct fc_desc_values licenses = fc_desc_licenses(describer, node);
     for (uint32_t i = 0; i < licenses.count; i++)
@@ -464,7 +464,7 @@ static void add_restrictions_if_all_open(struct fc_describer *describer,
             .ctx = licenses,
             .hops = 2,
             .find_all = true};
-        fc_desc_search(describer, describer->main, &search);
+        fc_desc_search(describer, describer->subject, &search);
     }
     /* Look at the nodes that stand for the further entries of a split dataset. */
     for (uint32_t i = 0; i < describer->statements->node_count; i++) {
@@ -481,7 +481,7 @@ static void add_restrictions_if_all_open(struct fc_describer *describer,
 
 void fc_describe_distributions(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     struct fc_desc_list licenses = {0};
     struct fc_desc_list formats = {0};
     list_distributions(describer);
@@ -489,9 +489,9 @@ void fc_describe_distributions(struct fc_describer *describer)
 
     /* A catalogue only lists its services, so their licences are not its own. */
     uint32_t count = describer->class == FC_CLASS_CATALOG ? 0 : about->distribution_count;
-    about->own_licenses = fc_desc_licenses(describer, describer->main);
+    about->own_licenses = fc_desc_licenses(describer, describer->subject);
     add_values(describer, &licenses, about->own_licenses);
-    add_values(describer, &formats, fc_desc_formats(describer, describer->main));
+    add_values(describer, &formats, fc_desc_formats(describer, describer->subject));
     for (uint32_t i = 0; i < count; i++) {
         add_values(describer, &licenses, about->distributions[i].licenses);
         add_values(describer, &formats, about->distributions[i].formats);
@@ -505,12 +505,12 @@ void fc_describe_distributions(struct fc_describer *describer)
             .ctx = &licenses,
             .hops = 2,
             .find_all = true};
-        if (!fc_desc_search(describer, describer->main, &search))
+        if (!fc_desc_search(describer, describer->subject, &search))
             add_licenses(describer, describer->credential, &licenses);
     }
     add_restrictions_if_all_open(describer, &licenses);
 
-    about->licenses = fc_desc_values_of(describer, &licenses);
-    about->formats = fc_desc_values_of(describer, &formats);
+    about->licenses = fc_desc_dedup_values(describer, &licenses);
+    about->formats = fc_desc_dedup_values(describer, &formats);
     describe_addresses(describer);
 }

@@ -86,9 +86,9 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
                                      .cache = request->cache,
                                      .statements = &out->statements,
                                      .extras = request->extras,
-                                     .about = &out->about};
-    out->key = fc_summary_text(&describer, out->statements.key, FC_CONTENT_BYTES_MAX);
-    out->id_bytes = out->statements.id_bytes;
+                                     .result = &out->about};
+    out->key = fc_summary_truncate(&describer, out->statements.key, FC_CONTENT_BYTES_MAX);
+    out->id_bytes = out->statements.overlong_id_bytes;
     fc_describe(&describer);
     /* Malformed attestations are left out; only a lack of memory is an error. */
     if (request->extras && fc_attestations_unpack(request->extras->attestations, &out->arena,
@@ -97,7 +97,7 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
 
     if (request->summary == IDENTITY_ONLY) {
         out->media_type =
-            fc_summary_text(&describer, out->statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+            fc_summary_truncate(&describer, out->statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
         out->proof = out->statements.proof;
     } else if (!describer.failed) {
         fc_summary_fill_indexed(&describer, out);
@@ -158,10 +158,10 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
 
     /* Truncating a text needs nothing of a describer but its arena. */
     struct fc_describer describer = {.arena = &out->arena};
-    out->key = fc_summary_text(&describer, statements.key, FC_KEY_BYTES_MAX);
-    out->id_bytes = statements.id_bytes;
+    out->key = fc_summary_truncate(&describer, statements.key, FC_KEY_BYTES_MAX);
+    out->id_bytes = statements.overlong_id_bytes;
     out->media_type =
-        fc_summary_text(&describer, statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+        fc_summary_truncate(&describer, statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
     out->proof = statements.proof;
     return FC_OK;
 }

@@ -30,7 +30,7 @@ static void add_terms(struct fc_describer *describer, const struct fc_desc_node 
 {
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
         if (fc_desc_has(node, sources[i].property) &&
-            !(node == describer->main && sources[i].only_in_terms_node))
+            !(node == describer->subject && sources[i].only_in_terms_node))
             fc_desc_add_addresses(describer, &terms[sources[i].term], node,
                                   FC_PROPS(sources[i].property), false);
 }
@@ -52,10 +52,10 @@ void fc_describe_exit_terms(struct fc_describer *describer)
     /* FC_PROP_PORTABILITY links the offer to its exit terms. A service may also state terms
      * directly, without such a link. */
     struct fc_desc_objects objects =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_PORTABILITY);
-    if (objects.count == 0 && strcmp(describer->about->kind, "service") != 0)
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_PORTABILITY);
+    if (objects.count == 0 && strcmp(describer->result->kind, "service") != 0)
         return;
-    add_terms(describer, describer->main, terms);
+    add_terms(describer, describer->subject, terms);
     for (uint32_t i = 0; i < objects.count; i++) {
         const struct fc_desc_node *node = fc_desc_node_of(describer, &objects.items[i]);
         if (node)
@@ -64,5 +64,5 @@ void fc_describe_exit_terms(struct fc_describer *describer)
             add_text(describer, &objects.items[i], terms);
     }
     for (size_t i = 0; i < FC_EXIT_TERMS; i++)
-        describer->about->exit_terms[i] = fc_desc_strings_of(describer, &terms[i]);
+        describer->result->exit_terms[i] = fc_desc_dedup_strings(describer, &terms[i]);
 }

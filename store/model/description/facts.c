@@ -17,7 +17,7 @@ static void add_tagged_fact(struct facts *facts, enum fc_document_field field, c
     size_t bytes_max = field == FC_FACT_DESCRIPTIONS ? FC_SUMMARY_DESCRIPTION_BYTES_MAX
                                                      : FC_SUMMARY_FIELD_BYTES_MAX;
     struct fc_document_fact fact = {.field = (int)field,
-                                    .text = fc_summary_text(facts->describer, text, bytes_max)};
+                                    .text = fc_summary_truncate(facts->describer, text, bytes_max)};
     if (fact.text && fact.text[0]) {
         memcpy(fact.language, language, strnlen(language, sizeof fact.language - 1));
         fc_desc_append(facts->describer, &facts->list, &fact, sizeof fact);
@@ -56,7 +56,7 @@ static void add_texts(struct facts *facts, enum fc_document_field field, struct 
     for (uint32_t i = 0; i < texts.count; i++)
         if (texts.items[i].language)
             fc_desc_append(facts->describer, &tagged, &texts.items[i], sizeof texts.items[i]);
-    fc_desc_unique(facts->describer, &tagged, sizeof *texts.items, compare_languages);
+    fc_desc_dedup(facts->describer, &tagged, sizeof *texts.items, compare_languages);
     const struct fc_desc_text *items = tagged.items;
     for (uint32_t i = 0; i < tagged.count; i++)
         add_tagged_fact(facts, field, items[i].language, items[i].text);
@@ -93,7 +93,7 @@ static void add_values(struct facts *facts, enum fc_document_field field,
     for (uint32_t i = 0; i < values.count; i++)
         fc_desc_add_string(facts->describer, &names,
                            fact_text_of(facts->describer, field, &values.items[i]));
-    struct fc_desc_strings strings = fc_desc_strings_of(facts->describer, &names);
+    struct fc_desc_strings strings = fc_desc_dedup_strings(facts->describer, &names);
     const bool is_single_valued = field == FC_FACT_ACCESS || field == FC_FACT_FREQUENCY;
     add_strings(facts, field, is_single_valued ? first_of(strings) : strings);
 }
@@ -110,14 +110,14 @@ static void add_date(struct facts *facts, enum fc_document_field field, const ch
 {
     add_fact(facts, field,
              date ? date
-                  : fc_desc_first_scalar(facts->describer, facts->describer->main, property));
+                  : fc_desc_first_scalar(facts->describer, facts->describer->subject, property));
 }
 
 /* Adds one contact, merged from all. A name that is really an e-mail address or an IRI is skipped,
  * and a contact's own IRI serves as its URL if none is stated. */
 static void add_contact(struct facts *facts)
 {
-    const struct fc_description *about = facts->describer->about;
+    const struct fc_description *about = facts->describer->result;
     struct fc_desc_agent merged = {0};
     const char *name = NULL;
     const char *web_iri = NULL;
@@ -145,7 +145,7 @@ static void add_jurisdictions(struct facts *facts, struct fc_desc_jurisdictions 
     struct fc_desc_list countries = {0};
     for (uint32_t i = 0; i < all.count; i++)
         fc_desc_add_string(facts->describer, &countries, all.items[i].country);
-    add_strings(facts, FC_FACT_JURISDICTIONS, fc_desc_strings_of(facts->describer, &countries));
+    add_strings(facts, FC_FACT_JURISDICTIONS, fc_desc_dedup_strings(facts->describer, &countries));
 }
 
 /* In the order of FC_FACT_TABLE. */
@@ -196,7 +196,7 @@ static void add_themes(struct facts *facts, const struct fc_document *document)
         fc_desc_add_string(facts->describer, &names,
                            code ? fc_theme_english(fc_span_str(code)) : theme);
     }
-    add_strings(facts, FC_FIELD_THEMES, fc_desc_strings_of(facts->describer, &names));
+    add_strings(facts, FC_FIELD_THEMES, fc_desc_dedup_strings(facts->describer, &names));
 }
 
 /* Sets `out->facts`. `stored` is true for an entry that has been published. It then also gets the
@@ -206,11 +206,11 @@ void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, b
     struct facts facts = {.describer = describer};
     if (stored)
         add_strings(&facts, FC_FIELD_STATUS, fc_summary_statuses(describer));
-    add_table_facts(&facts, describer->about);
+    add_table_facts(&facts, describer->result);
     if (stored) {
         add_fact(&facts, FC_FIELD_LICENSE, out->license);
-        add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(describer->about->identifiers));
-        add_strings(&facts, FC_FIELD_SOURCE, describer->about->sources);
+        add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(describer->result->identifiers));
+        add_strings(&facts, FC_FIELD_SOURCE, describer->result->sources);
         add_themes(&facts, out);
         add_fact(&facts, FC_FIELD_ENDPOINT, out->endpoint);
     }

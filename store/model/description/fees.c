@@ -35,11 +35,11 @@ static void read_fees(struct fc_describer *describer, const struct fc_desc_node 
  * not, the offer is only partly free, and its `free` flag stays unknown. */
 void fc_describe_fees(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     struct fees fees = {false, false};
     if (about->free != FC_DESC_UNKNOWN || about->plans.count > 0)
         return;
-    read_fees(describer, describer->main, &fees);
+    read_fees(describer, describer->subject, &fees);
     for (uint32_t i = 0; i < about->distribution_count; i++)
         if (about->distributions[i].node)
             read_fees(describer, &describer->nodes[about->distributions[i].node->number], &fees);

@@ -101,9 +101,10 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
     const char *text = site_text(describer, object, node);
     const char *country = text ? country_of_text(text, object->property == FC_PROP_COUNTRY) : NULL;
     /* "Europe" is not a known country, as it is larger than the EU. country_of_text refuses it,
-     * whereas fc_country_named and fc_desc_country read it as "EU". So it is detected as a name
-     * that only the more lenient lookup accepts, and its address is then not consulted. */
-    const bool is_europe = text && !country && fc_country_named(fc_span_str(fc_iri_local(text)));
+     * whereas fc_country_find_by_name and fc_desc_country read it as "EU". So it is detected as a
+     * name that only the more lenient lookup accepts, and its address is then not consulted. */
+    const bool is_europe =
+        text && !country && fc_country_find_by_name(fc_span_str(fc_iri_local(text)));
 
     /* Record every country in the site's addresses. This returns false if one of them is
      * "Europe". */
@@ -137,7 +138,7 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
 static bool add_sites_of(struct fc_describer *describer, struct sites *sites,
                          const struct fc_desc_node *node)
 {
-    const bool is_resource = node != describer->main && node->class != FC_CLASS_PARTICIPANT;
+    const bool is_resource = node != describer->subject && node->class != FC_CLASS_PARTICIPANT;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTING, FC_PROP_LOCATION, FC_PROP_COUNTRY, FC_PROP_ADDRESS);
          *property; property++) {
@@ -188,7 +189,7 @@ static bool follow_link(struct fc_describer *describer, struct sites *sites,
             sites->incomplete = true;
         return false;
     }
-    if (node == describer->main)
+    if (node == describer->subject)
         return false;
 
     /* If the node has been reached by another path, its sites have been added already. */
@@ -211,7 +212,7 @@ static bool visit_node(struct fc_describer *describer, struct sites *sites,
 {
     node->visit_mark = describer->visit_mark;
     node->located = add_sites_of(describer, sites, node);
-    if (node->located && node != describer->main)
+    if (node->located && node != describer->subject)
         return true;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE);
@@ -247,15 +248,15 @@ static void visit_unlinked_resources(struct fc_describer *describer, struct site
 void fc_describe_hosting(struct fc_describer *describer)
 {
     struct sites sites = {0};
-    if (!fc_document_is_offer(fc_span_str(describer->about->kind)))
+    if (!fc_document_is_offer(fc_span_str(describer->result->kind)))
         return;
     describer->visit_mark++; /* starts a traversal with no node visited */
-    if (!visit_node(describer, &sites, describer->main, SITE_HOPS_MAX))
+    if (!visit_node(describer, &sites, describer->subject, SITE_HOPS_MAX))
         visit_unlinked_resources(describer, &sites);
-    describer->about->hosting = fc_desc_strings_of(describer, &sites.places);
-    describer->about->site_codes = fc_desc_strings_of(describer, &sites.site_codes);
+    describer->result->hosting = fc_desc_dedup_strings(describer, &sites.places);
+    describer->result->site_codes = fc_desc_dedup_strings(describer, &sites.site_codes);
     /* Sites may also have been missed if the describer's work budget ran out, or if a limit kept
      * links to other entries from being followed. */
-    describer->about->hosting_incomplete =
-        sites.incomplete || describer->budget <= 0 || describer->about->links_cut;
+    describer->result->hosting_incomplete =
+        sites.incomplete || describer->budget <= 0 || describer->result->links_cut;
 }

@@ -39,16 +39,16 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
 {
     const char *text = object->node ? NULL : object->text;
     const char *code = text ? fc_country_of_site(fc_span_str(text)) : NULL;
-    /* A name that only the lenient fc_country_named accepts is "Europe". It must stay unknown, and
-     * the fallback below would read it as the EU. */
-    if (code || (text && fc_country_named(fc_span_str(text)))) {
+    /* A name that only the lenient fc_country_find_by_name accepts is "Europe". It must stay
+     * unknown, and the fallback below would read it as the EU. */
+    if (code || (text && fc_country_find_by_name(fc_span_str(text)))) {
         object->is_used = code != NULL;
         return code;
     }
     /* An address in "Europe", or in several countries, does not say whose law applies. */
     struct fc_desc_list countries = {0};
     if (!fc_desc_all_countries(describer, fc_desc_node_of(describer, object), &countries) ||
-        fc_desc_strings_of(describer, &countries).count > 1)
+        fc_desc_dedup_strings(describer, &countries).count > 1)
         return NULL;
     return fc_desc_country_of(describer, object);
 }
@@ -160,7 +160,7 @@ static void add_provider(struct collector *collector, const struct fc_desc_node 
         add_jurisdiction(collector, headquarters);
     add_chain(collector, node, FC_PROP_PARENT, FC_JURISDICTION_PARENT);
     /* fc_describe_jurisdictions adds the main subject's subcontractors. */
-    if (node != collector->describer->main)
+    if (node != collector->describer->subject)
         add_chain(collector, node, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
 }
 
@@ -172,7 +172,7 @@ static bool has_headquarters_or_parent(const struct fc_desc_node *node)
 static const struct fc_desc_node *provider_node(const struct fc_describer *describer,
                                                 uint32_t index)
 {
-    const struct fc_stmt_node *source = describer->about->providers.items[index].node;
+    const struct fc_stmt_node *source = describer->result->providers.items[index].node;
     return source ? &describer->nodes[source->number] : NULL;
 }
 
@@ -183,11 +183,11 @@ static void add_providers(struct collector *collector)
 {
     const struct fc_describer *describer = collector->describer;
     const bool is_participant = describer->class == FC_CLASS_PARTICIPANT;
-    if (is_participant || has_headquarters_or_parent(describer->main))
-        add_provider(collector, describer->main);
-    for (uint32_t i = 0; !is_participant && i < describer->about->providers.count; i++) {
+    if (is_participant || has_headquarters_or_parent(describer->subject))
+        add_provider(collector, describer->subject);
+    for (uint32_t i = 0; !is_participant && i < describer->result->providers.count; i++) {
         const struct fc_desc_node *node = provider_node(describer, i);
-        if (node || !has_headquarters_or_parent(describer->main))
+        if (node || !has_headquarters_or_parent(describer->subject))
             add_provider(collector, node);
     }
 }
@@ -196,11 +196,11 @@ static void add_governing_law(struct collector *collector)
 {
     struct fc_describer *describer = collector->describer;
     const struct fc_desc_jurisdiction law = {.role = FC_JURISDICTION_LAW};
-    add_countries(collector, describer->main, FC_PROPS(FC_PROP_JURISDICTION), law);
+    add_countries(collector, describer->subject, FC_PROPS(FC_PROP_JURISDICTION), law);
     for (const enum fc_property *property = FC_PROPS(FC_PROP_LEGAL_DOCUMENT, FC_PROP_TERMS);
          *property; property++) {
         struct fc_desc_objects documents =
-            fc_desc_objects_of(describer, describer->main, *property);
+            fc_desc_objects_of(describer, describer->subject, *property);
         for (uint32_t i = 0; i < documents.count; i++)
             add_countries(collector, fc_desc_node_of(describer, &documents.items[i]),
                           FC_PROPS(FC_PROP_JURISDICTION), law);
@@ -212,13 +212,13 @@ static void add_governing_law(struct collector *collector)
  * about foreign law. */
 static bool is_relevant(const struct fc_describer *describer)
 {
-    if (strcmp(describer->about->kind, "service") == 0 || describer->class == FC_CLASS_PARTICIPANT)
+    if (strcmp(describer->result->kind, "service") == 0 || describer->class == FC_CLASS_PARTICIPANT)
         return true;
-    for (uint32_t i = 0; i < describer->about->providers.count; i++)
+    for (uint32_t i = 0; i < describer->result->providers.count; i++)
         if (has_headquarters_or_parent(provider_node(describer, i)))
             return true;
-    return fc_desc_has(describer->main, FC_PROP_SUBCONTRACTOR) ||
-           fc_desc_has(describer->main, FC_PROP_TRANSFER);
+    return fc_desc_has(describer->subject, FC_PROP_SUBCONTRACTOR) ||
+           fc_desc_has(describer->subject, FC_PROP_TRANSFER);
 }
 
 static int compare_jurisdictions(const void *a, const void *b)
@@ -243,7 +243,7 @@ static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *colle
      * known. Nor may anything have been missed, because the work budget ran out or a link to
      * another entry was not resolved. */
     bool complete =
-        collector->describer->budget > 0 && !collector->describer->about->law_unresolved;
+        collector->describer->budget > 0 && !collector->describer->result->law_unresolved;
     for (uint32_t i = 0; i < collector->list.count; i++)
         if (items[i].country)
             roles_with_country |= 1U << items[i].role;
@@ -260,7 +260,7 @@ static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *colle
     /* A denial counts only if no party has that role. A seat and headquarters cannot be denied. */
     const unsigned denied_roles = collector->none & ~stated_roles & ~required_roles;
     const unsigned all_roles = (1U << FC_JURISDICTION_ROLES) - 1;
-    const bool is_offer = fc_document_is_offer(fc_span_str(collector->describer->about->kind));
+    const bool is_offer = fc_document_is_offer(fc_span_str(collector->describer->result->kind));
     return (struct fc_desc_jurisdictions){
         .items = items,
         .count = count,
@@ -275,14 +275,14 @@ void fc_describe_jurisdictions(struct fc_describer *describer)
     if (!is_relevant(describer))
         return;
     add_providers(&collector);
-    add_chain(&collector, describer->main, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
-    add_chain(&collector, describer->main, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
+    add_chain(&collector, describer->subject, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
+    add_chain(&collector, describer->subject, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
     add_governing_law(&collector);
 
     if (collector.list.count > 1)
         qsort(collector.list.items, collector.list.count, sizeof(struct fc_desc_jurisdiction),
               compare_jurisdictions);
-    fc_desc_unique(describer, &collector.list, sizeof(struct fc_desc_jurisdiction),
-                   compare_jurisdictions);
-    describer->about->jurisdictions = finish_jurisdictions(&collector);
+    fc_desc_dedup(describer, &collector.list, sizeof(struct fc_desc_jurisdiction),
+                  compare_jurisdictions);
+    describer->result->jurisdictions = finish_jurisdictions(&collector);
 }

@@ -218,7 +218,7 @@ static void add_copy(struct fc_describer *describer, struct fc_desc_list *list, 
  * if the link had to be skipped. Whatever was skipped may have named a governing law. */
 static void leave_unresolved(struct assembly *assembly, const struct link *link, bool hit_limit)
 {
-    struct fc_description *about = assembly->describer->about;
+    struct fc_description *about = assembly->describer->result;
     if (link->report_if_missing || hit_limit)
         fc_desc_add_string(assembly->describer, &assembly->unresolved, link->iri);
     about->links_cut |= hit_limit;
@@ -261,8 +261,8 @@ static void follow_link(struct assembly *assembly, const struct link *link, unsi
         entry.statements.len > FC_SUPPLEMENT_BYTES_MAX - assembly->grafted_bytes)
         entry.statements.len = 0;
     /* Record the entry in the supplement that is being built, if there is one. */
-    if (extras->made)
-        fc_supplement_append(extras->made, &entry);
+    if (extras->supplement_out)
+        fc_supplement_append(extras->supplement_out, &entry);
     if (entry.statements.len > 0)
         graft_entry(assembly, link, &entry);
     else
@@ -299,7 +299,7 @@ static bool take_step(struct assembly *assembly, unsigned step)
     const uint32_t grafts_before = assembly->graft_count, tried_before = assembly->tried.count;
     assembly->pending.count = 0;
     describer->visit_mark++;
-    find_links(assembly, describer->main, 0);
+    find_links(assembly, describer->subject, 0);
     struct link *links = assembly->pending.items;
     if (assembly->pending.count > 1)
         qsort(links, assembly->pending.count, sizeof *links, compare_links);
@@ -323,7 +323,7 @@ static bool take_step(struct assembly *assembly, unsigned step)
      * leaves no main subject. */
     if (assembly->graft_count > grafts_before)
         fc_desc_remap_nodes(describer);
-    return assembly->graft_count > grafts_before && describer->main;
+    return assembly->graft_count > grafts_before && describer->subject;
 }
 
 /* Adds the issuers of the grafted entries to `other_issuers`, except for the offer's own. */
@@ -331,19 +331,19 @@ static void add_linked_issuers(struct assembly *assembly)
 {
     struct fc_describer *describer = assembly->describer;
     const char *own_issuer = fc_desc_first_scalar(describer, describer->credential, FC_PROP_ISSUER);
-    const struct fc_desc_strings linked = fc_desc_strings_of(describer, &assembly->issuers);
+    const struct fc_desc_strings linked = fc_desc_dedup_strings(describer, &assembly->issuers);
     struct fc_desc_list all = {0};
-    for (uint32_t i = 0; i < describer->about->other_issuers.count; i++)
-        fc_desc_add_string(describer, &all, describer->about->other_issuers.items[i]);
+    for (uint32_t i = 0; i < describer->result->other_issuers.count; i++)
+        fc_desc_add_string(describer, &all, describer->result->other_issuers.items[i]);
     for (uint32_t i = 0; i < linked.count; i++)
         if (fc_desc_compare(linked.items[i], own_issuer) != 0)
             fc_desc_add_string(describer, &all, linked.items[i]);
-    describer->about->other_issuers = fc_desc_strings_of(describer, &all);
+    describer->result->other_issuers = fc_desc_dedup_strings(describer, &all);
 }
 
 void fc_describe_links(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     /* A dataset or data service outside a credential links only to the services that give access to
      * it. */
     const bool is_data =
@@ -360,9 +360,9 @@ void fc_describe_links(struct fc_describer *describer)
     about->has_links = assembly.tried.count > 0;
     if (!about->has_links)
         return;
-    about->links = fc_desc_strings_of(describer, &assembly.tried);
-    about->assembled_from = fc_desc_strings_of(describer, &assembly.keys);
-    about->unresolved = fc_desc_strings_of(describer, &assembly.unresolved);
+    about->links = fc_desc_dedup_strings(describer, &assembly.tried);
+    about->assembled_from = fc_desc_dedup_strings(describer, &assembly.keys);
+    about->unresolved = fc_desc_dedup_strings(describer, &assembly.unresolved);
     if (assembly.issuers.count > 0)
         add_linked_issuers(&assembly);
 }

@@ -131,8 +131,8 @@ static void remove_repeats(struct fc_describer *describer, struct fc_desc_list *
     list->count = kept;
 }
 
-void fc_desc_unique(struct fc_describer *describer, struct fc_desc_list *list, size_t bytes,
-                    int (*compare)(const void *, const void *))
+void fc_desc_dedup(struct fc_describer *describer, struct fc_desc_list *list, size_t bytes,
+                   int (*compare)(const void *, const void *))
 {
     if (list->count > 1)
         remove_repeats(describer, list, bytes, compare);
@@ -168,21 +168,23 @@ static int compare_values(const void *a, const void *b)
     return fc_desc_compare(identity_of(a), identity_of(b));
 }
 
-struct fc_desc_strings fc_desc_strings_of(struct fc_describer *describer, struct fc_desc_list *list)
+struct fc_desc_strings fc_desc_dedup_strings(struct fc_describer *describer,
+                                             struct fc_desc_list *list)
 {
-    fc_desc_unique(describer, list, sizeof(const char *), fc_compare_strings);
+    fc_desc_dedup(describer, list, sizeof(const char *), fc_compare_strings);
     return (struct fc_desc_strings){(const char *const *)list->items, list->count};
 }
 
-struct fc_desc_texts fc_desc_texts_of(struct fc_describer *describer, struct fc_desc_list *list)
+struct fc_desc_texts fc_desc_dedup_texts(struct fc_describer *describer, struct fc_desc_list *list)
 {
-    fc_desc_unique(describer, list, sizeof(struct fc_desc_text), fc_desc_compare_texts);
+    fc_desc_dedup(describer, list, sizeof(struct fc_desc_text), fc_desc_compare_texts);
     return (struct fc_desc_texts){list->items, list->count};
 }
 
-struct fc_desc_values fc_desc_values_of(struct fc_describer *describer, struct fc_desc_list *list)
+struct fc_desc_values fc_desc_dedup_values(struct fc_describer *describer,
+                                           struct fc_desc_list *list)
 {
-    fc_desc_unique(describer, list, sizeof(struct fc_desc_value), compare_values);
+    fc_desc_dedup(describer, list, sizeof(struct fc_desc_value), compare_values);
     return (struct fc_desc_values){list->items, list->count};
 }
 

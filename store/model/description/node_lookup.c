@@ -31,7 +31,7 @@ struct fc_desc_objects fc_desc_preferred_objects(struct fc_describer *describer,
      * first synonym. */
     while (all.count > 0 && !all.items[0].node && all.items[0].len == 0)
         all = (struct fc_desc_objects){all.items + 1, all.count - 1};
-    while (all.count > 1 && all.items[all.count - 1].rank != all.items[0].rank)
+    while (all.count > 1 && all.items[all.count - 1].synonym_rank != all.items[0].synonym_rank)
         all.count--;
     return all;
 }
@@ -79,7 +79,7 @@ bool fc_desc_search(struct fc_describer *describer, struct fc_desc_node *node,
 
 void fc_desc_search_resources(struct fc_describer *describer, const struct fc_desc_search *search)
 {
-    if (fc_desc_search(describer, describer->main, search))
+    if (fc_desc_search(describer, describer->subject, search))
         return;
     /* Try the document's other resources whose credentials have the same issuer as the main
      * subject's, and the nodes one hop from them. */

@@ -78,8 +78,8 @@ static int compare_objects(const void *a, const void *b, void *ctx)
     if (left->property != right->property)
         return left->property - right->property;
     /* Objects of FC_PROP_OTHER and FC_PROP_IGNORED are never shown, so they need no finer order. */
-    if (left->rank != right->rank || left->property <= FC_PROP_IGNORED)
-        return left->rank - right->rank;
+    if (left->synonym_rank != right->synonym_rank || left->property <= FC_PROP_IGNORED)
+        return left->synonym_rank - right->synonym_rank;
     if (left->position != right->position)
         return left->position < right->position ? -1 : 1;
 
@@ -213,7 +213,7 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
                                               .node = node,
                                               .position = ordered ? mapping->position : 0,
                                               .len = text ? (uint32_t)strlen(text) : 0,
-                                              .rank = mapping->meaning.rank,
+                                              .synonym_rank = mapping->meaning.rank,
                                               .property = (uint8_t)mapping->meaning.property};
             /* Each object raises the work budget, and sets its property's bit in the node's
              * bitmap. */
@@ -323,12 +323,12 @@ void fc_desc_map_nodes(struct fc_describer *describer)
 
 void fc_desc_remap_nodes(struct fc_describer *describer)
 {
-    const struct fc_stmt_node *main = describer->main->source;
+    const struct fc_stmt_node *main = describer->subject->source;
     const struct fc_stmt_node *credential =
         describer->credential ? describer->credential->source : NULL;
     describer->warnings.count = 0; /* mapping will give the same warnings again */
     fc_desc_map_nodes(describer);
-    describer->main = describer->failed ? NULL : &describer->nodes[main->number];
+    describer->subject = describer->failed ? NULL : &describer->nodes[main->number];
     describer->credential =
         describer->failed || !credential ? NULL : &describer->nodes[credential->number];
 }
@@ -340,7 +340,7 @@ static void move_objects(struct fc_describer *describer, struct fc_desc_list *li
 {
     for (uint32_t i = 0; i < from->objects.count; i++) {
         struct fc_desc_object object = from->objects.items[i];
-        object.rank = (uint16_t)(object.rank + rank_offset);
+        object.synonym_rank = (uint16_t)(object.synonym_rank + rank_offset);
         fc_desc_append(describer, list, &object, sizeof object);
         from->objects.items[i].is_used = true;
     }

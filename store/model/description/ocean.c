@@ -75,9 +75,9 @@ static bool spend_budget_on(struct fc_describer *describer, const struct fc_stmt
  * ...}]}]. */
 struct fc_desc_list fc_ocean_service_prices(struct fc_describer *describer)
 {
-    const struct base_token base = base_token_of(describer->main->source);
+    const struct base_token base = base_token_of(describer->subject->source);
     struct fc_desc_list charges = {0};
-    for (const struct fc_stmt_value *service = indexed_values(describer->main->source, "stats");
+    for (const struct fc_stmt_value *service = indexed_values(describer->subject->source, "stats");
          service && spend_budget_on(describer, service->node); service = service->next) {
         for (const struct fc_stmt_value *price = fc_stmt_values_named(service->node, "prices");
              price && spend_budget_on(describer, price->node); price = price->next) {

@@ -90,7 +90,7 @@ static void add_prose(struct fc_describer *describer, struct fc_desc_list *texts
  * unknown format. Those texts count as used, but search_texts.c does not list their fields. */
 static void add_free_texts(struct fc_describer *describer, struct fc_desc_list *texts)
 {
-    const struct fc_description *about = describer->about;
+    const struct fc_description *about = describer->result;
     const struct fc_desc_values lists[] = {about->formats, about->frequencies, about->languages};
     add_prose(describer, texts, about->version);
     add_prose(describer, texts, about->price.amount);
@@ -145,5 +145,5 @@ void fc_describe_other_texts(struct fc_describer *describer)
     /* Sort, so that the result does not depend on the order of the nodes. */
     if (texts.count > 1)
         qsort(texts.items, texts.count, sizeof(struct fc_desc_text), fc_desc_compare_texts);
-    describer->about->other_texts = fc_desc_texts_of(describer, &texts);
+    describer->result->other_texts = fc_desc_dedup_texts(describer, &texts);
 }

@@ -115,7 +115,8 @@ static bool add_node_geometry(struct fc_describer *describer, struct fc_desc_lis
     for (uint32_t i = 0, end; i < objects.count && describer->budget > 0; i = end) {
         struct fc_desc_list found = {0};
         uint32_t numbers = 0;
-        for (end = i; end < objects.count && objects.items[end].rank == objects.items[i].rank;
+        for (end = i; end < objects.count &&
+                      objects.items[end].synonym_rank == objects.items[i].synonym_rank;
              end++) {
             struct fc_desc_object *object = &objects.items[end];
             object->is_used = true;
@@ -186,7 +187,7 @@ static void complete_labels(struct fc_describer *describer, struct fc_desc_value
             fc_desc_append(describer, &labels, &place->labels.items[i],
                            sizeof(struct fc_desc_text));
         describer->budget -= place->labels.count;
-        place->labels = fc_desc_texts_of(describer, &labels);
+        place->labels = fc_desc_dedup_texts(describer, &labels);
     }
 }
 
@@ -220,9 +221,9 @@ static bool scope_is_place(const struct fc_desc_object *scope)
 void fc_describe_places(struct fc_describer *describer)
 {
     const struct fc_desc_objects objects =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_PLACE);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_PLACE);
     const struct fc_desc_objects scopes =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_SCOPE);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_SCOPE);
     struct fc_desc_list places = {0};
     struct fc_desc_list areas = {0};
     for (uint32_t i = 0; i < objects.count && describer->budget > 0; i++)
@@ -231,14 +232,14 @@ void fc_describe_places(struct fc_describer *describer)
         if (scope_is_place(&scopes.items[i]))
             add_place(describer, &scopes.items[i], &places, &areas);
     if (areas.count == 0)
-        add_node_geometry(describer, &areas, describer->main, GEOMETRY_LEVELS);
+        add_node_geometry(describer, &areas, describer->subject, GEOMETRY_LEVELS);
 
-    fc_desc_unique(describer, &areas, sizeof(struct fc_bbox), compare_areas);
+    fc_desc_dedup(describer, &areas, sizeof(struct fc_bbox), compare_areas);
     struct fc_bbox *box = areas.count > 0 ? fc_desc_alloc(describer, sizeof *box) : NULL;
     if (box)
         *box = fc_bbox_around(areas.items, areas.count);
-    describer->about->areas = areas.items;
-    describer->about->area_count = areas.count;
-    describer->about->bbox = box;
-    describer->about->places = fc_desc_values_of(describer, &places);
+    describer->result->areas = areas.items;
+    describer->result->area_count = areas.count;
+    describer->result->bbox = box;
+    describer->result->places = fc_desc_dedup_values(describer, &places);
 }

@@ -51,7 +51,7 @@ static struct fc_desc_strings right_operand(struct fc_describer *describer,
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < objects.count; i++)
         fc_desc_add_string(describer, &names, name_of(describer, &objects.items[i]));
-    return fc_desc_strings_of(describer, &names);
+    return fc_desc_dedup_strings(describer, &names);
 }
 
 /* Adds a constraint to a group with the given logic, flattening it where that keeps the meaning: "a
@@ -166,7 +166,7 @@ static struct fc_desc_strings rule_texts(struct fc_describer *describer,
             fc_desc_add_string(describer, &texts,
                                fc_desc_join(describer, (struct fc_desc_strings){words, 3}, " "));
     }
-    return fc_desc_strings_of(describer, &texts);
+    return fc_desc_dedup_strings(describer, &texts);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
@@ -300,7 +300,7 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
             }
         }
     }
-    return fc_desc_strings_of(describer, &texts);
+    return fc_desc_dedup_strings(describer, &texts);
 }
 
 /* -- terms ------------------------------------------------------------------------------------- */
@@ -310,7 +310,7 @@ struct fc_desc_strings fc_desc_conditions(struct fc_describer *describer,
 static const char *offer_id(struct fc_describer *describer)
 {
     struct fc_desc_objects policies =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_POLICY);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_POLICY);
     for (uint32_t i = 0; i < policies.count; i++) {
         struct fc_desc_object *policy = &policies.items[i];
         const char *id = fc_desc_first_scalar(describer, policy->node, FC_PROP_POLICY_ID);
@@ -351,16 +351,16 @@ static struct fc_desc_strings terms_of(struct fc_describer *describer,
         fc_desc_add_string(
             describer, &terms,
             fc_desc_first_scalar(describer, objects.items[i].node, FC_PROP_DESCRIPTION));
-    return fc_desc_strings_of(describer, &terms);
+    return fc_desc_dedup_strings(describer, &terms);
 }
 
 void fc_describe_policy(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     about->terms =
-        terms_of(describer, fc_desc_has(describer->main, FC_PROP_TERMS) ? describer->main
-                                                                        : describer->credential);
-    about->policies = fc_desc_read_policies(describer, describer->main);
+        terms_of(describer, fc_desc_has(describer->subject, FC_PROP_TERMS) ? describer->subject
+                                                                           : describer->credential);
+    about->policies = fc_desc_read_policies(describer, describer->subject);
     about->conditions = fc_desc_conditions(describer, about->policies);
     about->offer_id = offer_id(describer);
 }

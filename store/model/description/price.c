@@ -79,7 +79,7 @@ static void group_into_plans(struct fc_describer *describer, struct fc_desc_list
     struct fc_desc_list cheapest = {0};
     if (ungrouped->count > 1)
         qsort(ungrouped->items, ungrouped->count, sizeof(struct fc_desc_charge), compare_charges);
-    fc_desc_unique(describer, ungrouped, sizeof(struct fc_desc_charge), compare_charges);
+    fc_desc_dedup(describer, ungrouped, sizeof(struct fc_desc_charge), compare_charges);
 
     const struct fc_desc_charge *all = ungrouped->items;
     for (uint32_t i = 0; i < ungrouped->count; i++)
@@ -160,7 +160,7 @@ static void read_nested_prices(struct fc_describer *describer, struct fc_desc_ob
         const struct fc_desc_node *node = fc_desc_node_of(describer, &links.items[i]);
         const uint32_t count_before = out->plans.count + out->ungrouped.count;
         /* Skip a link back to the offer, and a price that is no longer current. */
-        if (node == describer->main || fc_desc_lifecycle(describer, node))
+        if (node == describer->subject || fc_desc_lifecycle(describer, node))
             continue;
 
         /* The charges of an alternative are grouped at once, so that they do not combine with those
@@ -250,7 +250,7 @@ static bool find_payment(struct fc_describer *describer, struct fc_desc_node *no
         return false;
     struct fc_desc_charge charge = {
         .amount = fc_desc_first_scalar(describer, node, FC_PROP_RIGHT_OPERAND),
-        .currency = fc_desc_first_scalar(describer, describer->main, FC_PROP_CURRENCY)};
+        .currency = fc_desc_first_scalar(describer, describer->subject, FC_PROP_CURRENCY)};
     if (!charge.currency)
         charge.currency = fc_desc_first_scalar(describer, node, FC_PROP_UNIT);
     if (charge.amount)
@@ -263,7 +263,8 @@ static bool find_payment(struct fc_describer *describer, struct fc_desc_node *no
 static struct fc_desc_list read_plans(struct fc_describer *describer)
 {
     struct prices prices = {0};
-    read_prices(describer, describer->main, &(struct fc_desc_charge){0}, PRICE_LEVELS_MAX, &prices);
+    read_prices(describer, describer->subject, &(struct fc_desc_charge){0}, PRICE_LEVELS_MAX,
+                &prices);
 
     if (prices.plans.count + prices.ungrouped.count == 0 &&
         describer->dialect == &fc_vocabulary_ocean) {
@@ -273,7 +274,7 @@ static struct fc_desc_list read_plans(struct fc_describer *describer)
             add_charge(describer, &prices.ungrouped, charges[i]);
     }
     if (prices.plans.count + prices.ungrouped.count == 0 &&
-        fc_desc_has(describer->main, FC_PROP_POLICY)) {
+        fc_desc_has(describer->subject, FC_PROP_POLICY)) {
         const enum fc_property *via =
             FC_PROPS(FC_PROP_POLICY, FC_PROP_PERMISSION, FC_PROP_OBLIGATION, FC_PROP_CONSTRAINT,
                      FC_PROP_ACTION);
@@ -282,7 +283,7 @@ static struct fc_desc_list read_plans(struct fc_describer *describer)
                                               .ctx = &prices.ungrouped,
                                               .hops = 6,
                                               .find_all = true};
-        fc_desc_search(describer, describer->main, &search);
+        fc_desc_search(describer, describer->subject, &search);
     }
 
     if (prices.ungrouped.count > 0)
@@ -365,14 +366,14 @@ static struct fc_desc_plans sort_plans(struct fc_desc_list plans)
  * prices are dropped with a warning. */
 static bool apply_free_flag(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     enum fc_desc_flag *flag = ctx;
     const char *type = fc_desc_first_scalar(describer, node, FC_PROP_PRICE_TYPE);
     const char *amount = about->main_charge ? about->main_charge->amount : NULL;
     bool has_cost = amount && strpbrk(amount, "123456789");
     bool is_free = type && strcasecmp(type, "free") == 0;
     /* Simpl's form requires an amount even for a free offer. */
-    if (is_free && has_cost && node == describer->main) {
+    if (is_free && has_cost && node == describer->subject) {
         fc_desc_add_string(describer, &describer->warnings,
                            fc_desc_printf(describer,
                                           "the price type is \"free\", so the price %s is ignored",
@@ -392,9 +393,10 @@ static bool apply_free_flag(struct fc_describer *describer, struct fc_desc_node 
 static const char *details_of(struct fc_describer *describer)
 {
     struct fc_desc_objects objects =
-        fc_desc_objects_of(describer, describer->main, FC_PROP_PRICING);
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_PRICING);
     struct fc_desc_list addresses = {0};
-    fc_desc_add_addresses(describer, &addresses, describer->main, FC_PROPS(FC_PROP_PRICING), false);
+    fc_desc_add_addresses(describer, &addresses, describer->subject, FC_PROPS(FC_PROP_PRICING),
+                          false);
     if (objects.count == 0)
         return NULL;
     if (addresses.count > 0) {
@@ -419,8 +421,8 @@ static bool mentions_price(const struct fc_desc_node *node)
 
 void fc_describe_price(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
-    if (!mentions_price(describer->main) && describer->dialect != &fc_vocabulary_ocean)
+    struct fc_description *about = describer->result;
+    if (!mentions_price(describer->subject) && describer->dialect != &fc_vocabulary_ocean)
         return;
     about->plans = sort_plans(read_plans(describer));
     about->main_charge = main_charge_of(about->plans);
@@ -430,7 +432,7 @@ void fc_describe_price(struct fc_describer *describer)
                                           .read = apply_free_flag,
                                           .ctx = &about->free,
                                           .hops = 2};
-    fc_desc_search(describer, describer->main, &search);
+    fc_desc_search(describer, describer->subject, &search);
 
     const struct fc_desc_charge *charge = about->main_charge;
     if (charge)

@@ -81,7 +81,7 @@ void fc_describe_kind(struct fc_describer *describer)
         unsigned rank = rank_of(describer, node, credential, class);
         if (rank < best) {
             best = rank;
-            describer->main = node;
+            describer->subject = node;
             describer->credential = credential;
             describer->class = class;
         }
@@ -89,19 +89,19 @@ void fc_describe_kind(struct fc_describer *describer)
 
     /* Plain JSON, as from the API of a portal, has files but no class. */
     if (describer->class == FC_CLASS_UNKNOWN && !describer->credential &&
-        fc_desc_has(describer->main, FC_PROP_DISTRIBUTION) &&
-        describer->main->source->type_count == 0) {
+        fc_desc_has(describer->subject, FC_PROP_DISTRIBUTION) &&
+        describer->subject->source->type_count == 0) {
         describer->class = FC_CLASS_DATA_PRODUCT;
     }
 
-    describer->about->kind = classes[describer->class].kind;
+    describer->result->kind = classes[describer->class].kind;
     const bool is_credential =
-        describer->main ? describer->credential != NULL : statements->credential_count > 0;
+        describer->subject ? describer->credential != NULL : statements->credential_count > 0;
     /* A DID document, and a credential about nothing known, have kinds that no class gives. */
-    if (statements->did)
-        describer->about->kind = "did";
+    if (statements->is_did_document)
+        describer->result->kind = "did";
     else if (describer->class == FC_CLASS_UNKNOWN && is_credential)
-        describer->about->kind = "credential";
+        describer->result->kind = "credential";
 }
 
 /* An offer's document may also describe what the offer refers to, such as its catalogue or a
@@ -113,10 +113,10 @@ static void prefer_subject_with_key(struct fc_describer *describer)
         struct fc_desc_node *node = &describer->nodes[statements->subjects[i].node->number];
         const char *kind = classes[node->class].kind;
         if (has_entry_key(describer, node) && !statements->subjects[i].credential &&
-            !statements->did && fc_document_is_offer(fc_span_str(kind))) {
-            describer->main = node;
+            !statements->is_did_document && fc_document_is_offer(fc_span_str(kind))) {
+            describer->subject = node;
             describer->class = node->class;
-            describer->about->kind = kind;
+            describer->result->kind = kind;
             return;
         }
     }
@@ -136,7 +136,7 @@ static unsigned credential_score(struct fc_describer *describer,
         fc_stmt_text(fc_stmt_values_named(describer->statements->presentation, "holder"));
     const char *issuer = fc_stmt_text(fc_stmt_values_named(credential, "issuer"));
     unsigned score = 0;
-    for (const struct fc_stmt_property *property = describer->main->source->properties; property;
+    for (const struct fc_stmt_property *property = describer->subject->source->properties; property;
          property = property->next) {
         const enum fc_property meaning =
             fc_desc_cache_property(describer->cache, &property->name).property;
@@ -164,7 +164,7 @@ static void choose_credential(struct fc_describer *describer)
     for (uint32_t i = 0, tried = 0; i < statements->subject_count && tried < CREDENTIALS_TRIED;
          i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
-        if (subject->node != describer->main->source || !subject->credential)
+        if (subject->node != describer->subject->source || !subject->credential)
             continue;
         if (class_of(&describer->nodes[subject->node->number],
                      &describer->nodes[subject->credential->number]) != describer->class)
@@ -200,7 +200,7 @@ static void keep_to_one_issuer(struct fc_describer *describer)
     for (uint32_t i = 0; i < statements->issuer_count; i++)
         if ((other_issuers & (1U << i)) && statements->issuers[i][0])
             fc_desc_add_string(describer, &names, statements->issuers[i]);
-    describer->about->other_issuers = fc_desc_strings_of(describer, &names);
+    describer->result->other_issuers = fc_desc_dedup_strings(describer, &names);
     fc_desc_remap_nodes(describer);
 }
 
@@ -252,12 +252,12 @@ static enum fc_term_class envited_x_class(const struct fc_desc_node *asset)
  * none. */
 static enum fc_term_class recognise_dialect(struct fc_describer *describer)
 {
-    enum fc_term_class class = ocean_class(describer->main->source);
+    enum fc_term_class class = ocean_class(describer->subject->source);
     if (class != FC_CLASS_UNKNOWN) {
         describer->dialect = &fc_vocabulary_ocean;
         return class;
     }
-    class = envited_x_class(describer->main);
+    class = envited_x_class(describer->subject);
     if (class != FC_CLASS_UNKNOWN)
         describer->dialect = &fc_vocabulary_envited_x;
     return class;
@@ -278,13 +278,13 @@ static enum fc_term_class guess_class(const struct fc_describer *describer)
                  {"SoftwareSourceCode", FC_CLASS_PRODUCT}, /* CodeMeta */
                  {"WebAPI", FC_CLASS_API},
                  {"Offering", FC_CLASS_RESOURCE}}; /* SEDIMARK */
-    const struct fc_stmt_node *subject = describer->main->source;
+    const struct fc_stmt_node *subject = describer->subject->source;
     if (describer->statements->is_product_offering)
         return FC_CLASS_SERVICE;
     if (!describer->credential &&
         fc_stmt_values_named(subject, "serviceName")) /* the UK's G-Cloud */
         return FC_CLASS_SERVICE;
-    if (!fc_desc_has(describer->main, FC_PROP_TITLE))
+    if (!fc_desc_has(describer->subject, FC_PROP_TITLE))
         return FC_CLASS_UNKNOWN;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         if (fc_stmt_has_type_named(subject, names[i].name))
@@ -301,11 +301,11 @@ static void correct_kind(struct fc_describer *describer)
     enum fc_term_class class = FC_CLASS_UNKNOWN;
     if (is_unknown || describer->class == FC_CLASS_SERVICE)
         class = recognise_dialect(describer);
-    if (is_unknown && !describer->dialect && !describer->statements->did)
+    if (is_unknown && !describer->dialect && !describer->statements->is_did_document)
         class = guess_class(describer);
     if (is_unknown && class != FC_CLASS_UNKNOWN) {
         describer->class = class;
-        describer->about->kind = classes[class].kind;
+        describer->result->kind = classes[class].kind;
     }
     if (describer->dialect)
         fc_desc_remap_nodes(describer);
@@ -315,19 +315,19 @@ void fc_describe_subject(struct fc_describer *describer)
 {
     const struct fc_statements *statements = describer->statements;
     fc_describe_kind(describer);
-    if (describer->main)
+    if (describer->subject)
         prefer_subject_with_key(describer);
     /* A presentation, which is a bundle of credentials, or a document with several issuers may mix
      * claims from different parties. */
-    if (describer->main && describer->credential &&
+    if (describer->subject && describer->credential &&
         (statements->issuer_count > 1 || statements->presentation)) {
         choose_credential(describer);
         keep_to_one_issuer(describer);
     }
-    if (describer->main)
+    if (describer->subject)
         correct_kind(describer);
-    describer->about->node = describer->main ? describer->main->source : NULL;
-    describer->about->credential = describer->credential ? describer->credential->source : NULL;
+    describer->result->node = describer->subject ? describer->subject->source : NULL;
+    describer->result->credential = describer->credential ? describer->credential->source : NULL;
 }
 
 bool fc_document_is_offer(struct fc_span kind)

@@ -5,7 +5,7 @@
 #include "store/model/document/text.h"
 #include "store/util/text.h"
 
-char *fc_summary_text(struct fc_describer *describer, const char *text, size_t bytes_max)
+char *fc_summary_truncate(struct fc_describer *describer, const char *text, size_t bytes_max)
 {
     size_t len = text ? strnlen(text, bytes_max + 1) : 0;
     if (len > bytes_max)
@@ -16,13 +16,13 @@ char *fc_summary_text(struct fc_describer *describer, const char *text, size_t b
 
 static char *field_text(struct fc_describer *describer, const char *text)
 {
-    return fc_summary_text(describer, text, FC_SUMMARY_FIELD_BYTES_MAX);
+    return fc_summary_truncate(describer, text, FC_SUMMARY_FIELD_BYTES_MAX);
 }
 
 static const char *text_in_own_language(const struct fc_describer *describer,
                                         struct fc_desc_texts texts)
 {
-    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, describer->about->language);
+    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, describer->result->language);
     return text ? text->text : NULL;
 }
 
@@ -30,7 +30,7 @@ const char *fc_summary_label(const struct fc_describer *describer,
                              const struct fc_desc_value *value)
 {
     const struct fc_desc_text *label =
-        fc_desc_text_for(value->labels, "en", describer->about->language);
+        fc_desc_text_for(value->labels, "en", describer->result->language);
     if (label)
         return label->text;
     return value->iri ? value->iri : value->code->code;
@@ -42,20 +42,20 @@ static void add_list_item(struct fc_describer *describer, struct fc_desc_list *l
     bool is_iri = text && fc_iri_ok(text);
     fc_desc_add_string(
         describer, list,
-        fc_summary_text(describer, text,
-                        is_iri ? FC_SUMMARY_FIELD_BYTES_MAX : FC_SUMMARY_WORD_BYTES_MAX));
+        fc_summary_truncate(describer, text,
+                            is_iri ? FC_SUMMARY_FIELD_BYTES_MAX : FC_SUMMARY_WORD_BYTES_MAX));
 }
 
 static char **finish_list(struct fc_describer *describer, struct fc_desc_list *list,
                           uint32_t *count)
 {
-    *count = fc_desc_strings_of(describer, list).count;
+    *count = fc_desc_dedup_strings(describer, list).count;
     return (char **)list->items;
 }
 
 static void fill_lists(struct fc_describer *describer, struct fc_document *out)
 {
-    const struct fc_description *about = describer->about;
+    const struct fc_description *about = describer->result;
     struct fc_desc_list themes = {0};
     struct fc_desc_list labels = {0};
     for (uint32_t i = 0; i < about->themes.count; i++)
@@ -73,7 +73,7 @@ static void fill_lists(struct fc_describer *describer, struct fc_document *out)
 /* The subject's own licences, else all those of its distributions, separated by commas. */
 static const char *license_of(struct fc_describer *describer)
 {
-    const struct fc_description *about = describer->about;
+    const struct fc_description *about = describer->result;
     struct fc_desc_values licenses =
         about->own_licenses.count > 0 ? about->own_licenses : about->licenses;
     struct fc_desc_list names = {0};
@@ -82,7 +82,7 @@ static const char *license_of(struct fc_describer *describer)
         fc_desc_add_string(describer, &names,
                            license->iri ? license->iri : fc_summary_label(describer, license));
     }
-    return fc_desc_join(describer, fc_desc_strings_of(describer, &names), ", ");
+    return fc_desc_join(describer, fc_desc_dedup_strings(describer, &names), ", ");
 }
 
 /* A callback for fc_desc_search. Appends to the list at `ctx` the addresses of the first of these
@@ -93,7 +93,7 @@ static bool find_address(struct fc_describer *describer, struct fc_desc_node *no
     const enum fc_property *property =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_API_DESCRIPTION, FC_PROP_ACCESS_URL,
                  FC_PROP_DOWNLOAD_URL, FC_PROP_LANDING_PAGE);
-    if (node != describer->main &&
+    if (node != describer->subject &&
         fc_desc_lifecycle(describer, node)) /* a file that is no longer current */
         return false;
     for (; *property && list->count == 0; property++) {
@@ -111,7 +111,7 @@ static const char *endpoint_of(struct fc_describer *describer)
                                           .read = find_address,
                                           .ctx = &list,
                                           .hops = 2};
-    fc_desc_search(describer, describer->main, &search);
+    fc_desc_search(describer, describer->subject, &search);
     return list.count > 0 ? *(const char **)list.items : NULL;
 }
 
@@ -148,9 +148,9 @@ static const char *format_of(const struct fc_describer *describer)
     static const bool is_dcat[] = {FC_CLASS_TABLE(IS_DCAT)};
 #undef IS_DCAT
     const struct fc_statements *statements = describer->statements;
-    if (statements->did)
+    if (statements->is_did_document)
         return "did";
-    if (!describer->main)
+    if (!describer->subject)
         return "json";
     if (describer->credential)
         return fc_desc_uses_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
@@ -163,8 +163,8 @@ static const char *format_of(const struct fc_describer *describer)
         return "tagus";
     }
     bool is_gaia_x = fc_desc_uses_context(statements, "w3id.org/gaia-x");
-    for (uint32_t i = 0; i < describer->main->source->type_count; i++) {
-        const char *iri = describer->main->source->types[i].iri;
+    for (uint32_t i = 0; i < describer->subject->source->type_count; i++) {
+        const char *iri = describer->subject->source->types[i].iri;
         is_gaia_x = is_gaia_x || (iri && strstr(iri, "w3id.org/gaia-x"));
     }
     return is_gaia_x ? "loire" : "json";
@@ -178,21 +178,21 @@ static char *validity_of(struct fc_describer *describer, const char *date,
     for (; !date && *properties; properties++) {
         date = fc_desc_first_scalar(describer, describer->credential, *properties);
         if (!date)
-            date = fc_desc_first_scalar(describer, describer->main, *properties);
+            date = fc_desc_first_scalar(describer, describer->subject, *properties);
     }
     return field_text(describer, date);
 }
 
 void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document *out)
 {
-    const struct fc_description *about = describer->about;
+    const struct fc_description *about = describer->result;
     const char *country = about->country ? about->country : about->provider.country;
     out->kind = field_text(describer, about->kind);
     out->format = field_text(describer, format_of(describer));
-    if (!describer->main)
+    if (!describer->subject)
         return;
     out->subject =
-        fc_summary_text(describer, iri_of(describer, describer->main), FC_CONTENT_BYTES_MAX);
+        fc_summary_truncate(describer, iri_of(describer, describer->subject), FC_CONTENT_BYTES_MAX);
     out->name = field_text(describer, text_in_own_language(describer, about->titles));
     out->language = field_text(describer, about->language);
     out->issuer = field_text(
@@ -209,16 +209,16 @@ void fc_summary_fill_indexed(struct fc_describer *describer, struct fc_document 
 
 void fc_summary_fill_rest(struct fc_describer *describer, struct fc_document *out)
 {
-    const struct fc_description *about = describer->about;
+    const struct fc_description *about = describer->result;
     struct fc_desc_list keywords = {0};
     out->media_type = field_text(describer, describer->statements->media_type);
     out->proof = describer->statements->proof;
     fill_subjects(describer, out);
-    if (!describer->main)
+    if (!describer->subject)
         return;
     out->description =
-        fc_summary_text(describer, text_in_own_language(describer, about->descriptions),
-                        FC_SUMMARY_DESCRIPTION_BYTES_MAX);
+        fc_summary_truncate(describer, text_in_own_language(describer, about->descriptions),
+                            FC_SUMMARY_DESCRIPTION_BYTES_MAX);
     out->terms = field_text(describer, about->terms.count > 0 ? about->terms.items[0] : NULL);
     out->endpoint = field_text(describer, endpoint_of(describer));
     out->license = field_text(describer, license_of(describer));

@@ -40,7 +40,7 @@ struct fc_document_extras {
      * link and returns whether there is such an entry. */
     bool (*find)(void *ctx, const char *iri, struct fc_linked_entry *out);
     void *ctx;
-    struct fc_buf *made; /* receives the entries that were found */
+    struct fc_buf *supplement_out; /* receives the entries that were found */
 };
 
 #endif

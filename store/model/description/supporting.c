@@ -37,15 +37,15 @@ bool fc_desc_is_part_of_offer(const struct fc_describer *describer)
                                         "DataTransfer",
                                         "Certification",
                                         NULL};
-    const char *id = describer->main->source->id;
-    if (type_among(describer->main->source, types) ||
-        type_among(describer->about->credential, types))
+    const char *id = describer->subject->source->id;
+    if (type_among(describer->subject->source, types) ||
+        type_among(describer->result->credential, types))
         return true;
     /* TM Forum's prices and specifications may have no class, and are told by their members or
      * id. */
     return describer->class == FC_CLASS_UNKNOWN &&
-           (fc_desc_has(describer->main, FC_PROP_PRICE_TYPE) ||
-            fc_desc_has(describer->main, FC_PROP_CHARACTERISTIC) ||
+           (fc_desc_has(describer->subject, FC_PROP_PRICE_TYPE) ||
+            fc_desc_has(describer->subject, FC_PROP_CHARACTERISTIC) ||
             (id && fc_ascii_begins(fc_span_str(id), "urn:ngsi-ld:product-")));
 }
 
@@ -55,7 +55,7 @@ static bool is_supporting(const struct fc_describer *describer)
     /* The classes before FC_CLASS_RESOURCE are services and datasets. */
     if (describer->class < FC_CLASS_RESOURCE || describer->class == FC_CLASS_PARTICIPANT)
         return false;
-    return fc_is_one_of(describer->about->kind, kinds) || fc_desc_is_part_of_offer(describer);
+    return fc_is_one_of(describer->result->kind, kinds) || fc_desc_is_part_of_offer(describer);
 }
 
 /* Whether the document has a credential from which attestations are checked: a signed label about
@@ -82,12 +82,12 @@ static const char *address_text(struct fc_describer *describer)
 {
     struct fc_desc_list parts = {0};
     fc_desc_add_string(describer, &parts,
-                       fc_desc_first_scalar(describer, describer->main, FC_PROP_STREET));
+                       fc_desc_first_scalar(describer, describer->subject, FC_PROP_STREET));
     fc_desc_add_string(describer, &parts,
-                       fc_desc_first_scalar(describer, describer->main, FC_PROP_LOCALITY));
+                       fc_desc_first_scalar(describer, describer->subject, FC_PROP_LOCALITY));
     if (parts.count > 0)
-        fc_desc_add_string(describer, &parts, describer->about->country);
-    return fc_desc_join(describer, fc_desc_strings_of(describer, &parts), ", ");
+        fc_desc_add_string(describer, &parts, describer->result->country);
+    return fc_desc_join(describer, fc_desc_dedup_strings(describer, &parts), ", ");
 }
 
 /* Returns the node's first type other than VerifiableCredential and the like, or NULL. */
@@ -110,11 +110,11 @@ static const char *class_text(struct fc_describer *describer)
     const bool is_label = describer->class == FC_CLASS_COMPLIANCE; /* its subject may be an offer */
     /* A compliance credential is named after its own type, because the subject's type may be that
      * of the certified offer. */
-    const char *type = is_label ? specific_type(describer->about->credential) : NULL;
+    const char *type = is_label ? specific_type(describer->result->credential) : NULL;
     if (!type)
-        type = specific_type(describer->main->source);
+        type = specific_type(describer->subject->source);
     if (!type)
-        type = specific_type(describer->about->credential);
+        type = specific_type(describer->result->credential);
 
     /* Split the name's camel case into words. */
     for (const char *at = type; at && *at && len < NAME_BYTES; at++) {
@@ -128,7 +128,7 @@ static const char *class_text(struct fc_describer *describer)
         name[len++] = (char)(to_lower ? tolower(c) : c);
     }
 
-    const char *country = describer->about->country;
+    const char *country = describer->result->country;
     if (len == 0)
         return NULL;
     return fc_desc_printf(describer, "%.*s%s%s", (int)len, name, country ? ", " : "",
@@ -137,7 +137,7 @@ static const char *class_text(struct fc_describer *describer)
 
 static const char *substitute_title(struct fc_describer *describer)
 {
-    const struct fc_desc_certificates *certificates = &describer->about->certificates;
+    const struct fc_desc_certificates *certificates = &describer->result->certificates;
     if (describer->class == FC_CLASS_COMPLIANCE && certificates->count == 1 &&
         certificates->items->scheme)
         return certificates->items->scheme->name;
@@ -147,7 +147,7 @@ static const char *substitute_title(struct fc_describer *describer)
 
 void fc_describe_supporting(struct fc_describer *describer)
 {
-    struct fc_description *about = describer->about;
+    struct fc_description *about = describer->result;
     about->has_evidence = has_evidence(describer);
     about->is_supporting = is_supporting(describer);
     if (!about->is_supporting || about->titles.count > 0)

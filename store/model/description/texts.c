@@ -175,7 +175,7 @@ struct fc_desc_texts fc_desc_names(struct fc_describer *describer, const struct 
     for (size_t i = 0; texts.count == 0 && i < sizeof properties / sizeof properties[0]; i++)
         fc_desc_add_texts(describer, &texts,
                           fc_desc_preferred_objects(describer, node, properties[i]));
-    return fc_desc_texts_of(describer, &texts);
+    return fc_desc_dedup_texts(describer, &texts);
 }
 
 struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
@@ -184,7 +184,7 @@ struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
     struct fc_desc_list texts = {0};
     fc_desc_add_texts(describer, &texts,
                       fc_desc_preferred_objects(describer, node, FC_PROP_DESCRIPTION));
-    return fc_desc_texts_of(describer, &texts);
+    return fc_desc_dedup_texts(describer, &texts);
 }
 
 /* Whether a node under this property usually states its address in a member, as in {"@id": "urn:t",
@@ -206,7 +206,7 @@ static const char *address_of(struct fc_describer *describer, struct fc_desc_obj
     const enum fc_property *property =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_URL, FC_PROP_API_DESCRIPTION, FC_PROP_HOST,
                  FC_PROP_ACCESS_URL, FC_PROP_VALUE);
-    bool look_inside = levels > 0 && object->node != describer->main &&
+    bool look_inside = levels > 0 && object->node != describer->subject &&
                        (!address || has_address_inside(object->property));
     for (; look_inside && *property; property++) {
         struct fc_desc_objects objects =

@@ -37,11 +37,11 @@ static void warn_of_substitute_key(struct fc_describer *describer)
 static bool is_technical(const struct fc_describer *describer)
 {
     const struct fc_statements *statements = describer->statements;
-    const struct fc_stmt_node *subject = describer->main ? describer->main->source : NULL;
+    const struct fc_stmt_node *subject = describer->subject ? describer->subject->source : NULL;
     /* A document that is only a JSON-LD context states nothing. */
     const bool is_context = statements->context_url_count > 0 && statements->node_count <= 1 &&
                             !(subject && (subject->properties || subject->type_count > 0));
-    return is_context || strcmp(describer->about->kind, "did") == 0 ||
+    return is_context || strcmp(describer->result->kind, "did") == 0 ||
            (statements->key && fc_part_is(fc_span_str(statements->key)));
 }
 
@@ -50,9 +50,9 @@ static bool is_technical(const struct fc_describer *describer)
  * class. */
 static void warn_of_empty_entry(struct fc_describer *describer)
 {
-    const struct fc_description *about = describer->about;
+    const struct fc_description *about = describer->result;
     const bool is_part =
-        describer->main && fc_desc_is_part_of_offer(describer) && about->is_supporting;
+        describer->subject && fc_desc_is_part_of_offer(describer) && about->is_supporting;
     if (is_technical(describer) || is_part)
         return;
     if (about->titles.count == 0)
@@ -65,7 +65,7 @@ static void warn_of_empty_entry(struct fc_describer *describer)
 /* IDS is the International Data Spaces information model. */
 static void warn_of_ids_model(struct fc_describer *describer)
 {
-    const struct fc_stmt_node *subject = describer->main->source;
+    const struct fc_stmt_node *subject = describer->subject->source;
     const char *class = subject->type_count > 0 ? subject->types[0].iri : NULL;
     const bool uses_ids = class ? strstr(class, "//w3id.org/idsa/") != NULL
                                 : fc_desc_uses_context(describer->statements, "w3id.org/idsa");
@@ -78,7 +78,7 @@ static void warn_of_ids_model(struct fc_describer *describer)
 
 static bool is_like_main(const struct fc_describer *describer, const struct fc_desc_node *node)
 {
-    return node != describer->main && node->class == describer->main->class &&
+    return node != describer->subject && node->class == describer->subject->class &&
            fc_desc_has(node, FC_PROP_TITLE);
 }
 
@@ -103,7 +103,7 @@ static void mark_related(struct fc_describer *describer, struct fc_desc_node *no
     for (uint32_t i = 0; i < node->objects.count; i++) {
         struct fc_desc_object *object = &node->objects.items[i];
         struct fc_desc_node *target = fc_desc_node_of(describer, object);
-        if (target == describer->main)
+        if (target == describer->subject)
             node->visit_mark = describer->visit_mark;
         else if (target && target != node && object->property != FC_PROP_CREDENTIAL_SUBJECT)
             target->visit_mark = describer->visit_mark;
@@ -116,7 +116,7 @@ static void mark_related(struct fc_describer *describer, struct fc_desc_node *no
 static void warn_of_further_offers(struct fc_describer *describer)
 {
     if (describer->statements->subject_count < 2 ||
-        !fc_document_is_offer(fc_span_str(describer->about->kind)))
+        !fc_document_is_offer(fc_span_str(describer->result->kind)))
         return;
     /* With nothing marked yet, this counts all further offers. */
     describer->visit_mark++;
@@ -124,7 +124,7 @@ static void warn_of_further_offers(struct fc_describer *describer)
         return;
     for (uint32_t i = 0; i < describer->statements->node_count; i++)
         if (describer->nodes[i].class != FC_CLASS_CATALOG ||
-            &describer->nodes[i] == describer->main)
+            &describer->nodes[i] == describer->subject)
             mark_related(describer, &describer->nodes[i]);
     if (count_unmarked_offers(describer) > 0)
         fc_desc_add_string(describer, &describer->warnings,
@@ -174,9 +174,9 @@ static bool looks_standard(const char *text)
 
 static void warn_of_licenses(struct fc_describer *describer)
 {
-    const struct fc_description *about = describer->about;
+    const struct fc_description *about = describer->result;
     const char *unread =
-        about->licenses.count == 0 ? unread_license(describer->main->source) : NULL;
+        about->licenses.count == 0 ? unread_license(describer->subject->source) : NULL;
     for (uint32_t i = 0; !unread && i < about->distribution_count; i++)
         if (about->distributions[i].licenses.count == 0)
             unread = unread_license(about->distributions[i].node);
@@ -186,7 +186,7 @@ static void warn_of_licenses(struct fc_describer *describer)
             fc_desc_printf(describer,
                            "no licence was understood in \"%s\"; write dct:license "
                            "with the licence's URL or name",
-                           fc_summary_text(describer, unread, FC_SUMMARY_WORD_BYTES_MAX)));
+                           fc_summary_truncate(describer, unread, FC_SUMMARY_WORD_BYTES_MAX)));
 
     for (uint32_t i = 0; i < about->licenses.count; i++) {
         const struct fc_desc_value *license = &about->licenses.items[i];
@@ -199,7 +199,7 @@ static void warn_of_licenses(struct fc_describer *describer)
                            "the licence \"%s\" is not recognised, so license:open "
                            "does not find it; check its spelling, or use its SPDX "
                            "identifier",
-                           fc_summary_text(describer, text, FC_SUMMARY_WORD_BYTES_MAX)));
+                           fc_summary_truncate(describer, text, FC_SUMMARY_WORD_BYTES_MAX)));
         return;
     }
 }
@@ -215,7 +215,7 @@ void fc_describe_warnings(struct fc_describer *describer)
     }
     warn_of_substitute_key(describer);
     warn_of_empty_entry(describer);
-    if (describer->main) {
+    if (describer->subject) {
         warn_of_ids_model(describer);
         warn_of_further_offers(describer);
         warn_of_licenses(describer);
@@ -230,5 +230,5 @@ void fc_describe_warnings(struct fc_describer *describer)
 
     if (warnings->count > 1)
         qsort(warnings->items, warnings->count, sizeof(const char *), fc_compare_strings);
-    describer->about->warnings = fc_desc_strings_of(describer, warnings);
+    describer->result->warnings = fc_desc_dedup_strings(describer, warnings);
 }

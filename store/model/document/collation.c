@@ -61,13 +61,13 @@ void fc_collation_destroy(struct fc_collation *collation)
     free(collation);
 }
 
-const char *fc_collation_order(const struct fc_collation *collation)
+const char *fc_collation_name(const struct fc_collation *collation)
 {
     return collation->name;
 }
 
-enum fc_err fc_collation_key(const struct fc_collation *collation, struct fc_span text,
-                             struct fc_buf *key)
+enum fc_err fc_collation_append_sort_key(const struct fc_collation *collation, struct fc_span text,
+                                         struct fc_buf *key)
 {
     UChar utf16[FC_COLLATED_BYTES_MAX];
     UErrorCode status = U_ZERO_ERROR;

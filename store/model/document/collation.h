@@ -20,10 +20,10 @@ void fc_collation_destroy(struct fc_collation *collation); /* NULL is fine */
 
 /* Returns the name of the rules in use, which is valid until the collation is destroyed. Two
  * languages whose collations have the same name sort alike. */
-const char *fc_collation_order(const struct fc_collation *collation);
+const char *fc_collation_name(const struct fc_collation *collation);
 
 /* Appends a sort key: bytes that compare like the texts. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_collation_key(const struct fc_collation *collation, struct fc_span text,
-                                         struct fc_buf *key);
+FC_MUST_USE enum fc_err fc_collation_append_sort_key(const struct fc_collation *collation,
+                                                     struct fc_span text, struct fc_buf *key);
 
 #endif

@@ -97,7 +97,7 @@ static const char *by_code(const char *code)
     return by_alpha2(fc_span(code, len));
 }
 
-const char *fc_country_named(struct fc_span text)
+const char *fc_country_find_by_name(struct fc_span text)
 {
     /* Put the name in the table's form: folded, and between bars. A text of fewer than three bytes
      * is never taken for a name. */
@@ -136,7 +136,7 @@ const char *fc_country_find(struct fc_span text)
     const char *alpha2 = fc_country_code(copy, code) ? by_code(code) : NULL;
     if (alpha2)
         return alpha2;
-    return fc_country_named(fc_span_str(fc_iri_ok(copy) ? fc_iri_local(copy) : copy));
+    return fc_country_find_by_name(fc_span_str(fc_iri_ok(copy) ? fc_iri_local(copy) : copy));
 }
 
 static bool is_one_of(struct fc_span text, const char *const *words)
@@ -171,6 +171,6 @@ const char *fc_country_of_site(struct fc_span text)
     const bool is_subdivision =
         has_suffix && fc_ascii_upper(text.data[0]) && text.len <= 6 && !fc_ascii_begins(text, "EU");
     if (text.len == 3 || (has_suffix && !is_subdivision))
-        return fc_country_named(text);
+        return fc_country_find_by_name(text);
     return fc_country_find(text);
 }

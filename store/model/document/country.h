@@ -10,7 +10,7 @@
 const char *fc_country_find(struct fc_span text);
 
 /* Like fc_country_find, but accepts only names. */
-const char *fc_country_named(struct fc_span text);
+const char *fc_country_find_by_name(struct fc_span text);
 
 /* Like fc_country_find, for a text that says where a provider's site, such as a data centre, is. It
  * does not mistake a site code, such as "BHS" or "eu-west-2", for a country. It also recognises

@@ -42,7 +42,8 @@ static struct fc_stmt_value *find_or_insert(struct fc_stmt_builder *builder,
         }
         key.data = (const uint8_t *)joined;
     }
-    struct fc_stmt_slot *slot = key.data ? fc_stmt_put(builder, seen, value->kind, key) : NULL;
+    struct fc_stmt_slot *slot =
+        key.data ? fc_stmt_find_or_add_slot(builder, seen, value->kind, key) : NULL;
     struct fc_stmt_value *equal = slot ? slot->value : NULL;
     if (slot && !equal)
         slot->value = value;

@@ -104,7 +104,7 @@ static const struct fc_json_view *parse_jwt_part(struct opener *opener, struct f
 static void add_if_absent(struct opener *opener, const struct fc_json_view *verifiable,
                           const char *name, const struct fc_json_view *value)
 {
-    if (fc_member_add(opener->arena, verifiable, name, value) != FC_OK)
+    if (fc_member_add_if_absent(opener->arena, verifiable, name, value) != FC_OK)
         fail(opener, FC_E_NOMEM, "out of memory");
 }
 
@@ -146,7 +146,7 @@ static void merge_claims(struct opener *opener, const struct fc_json_view *verif
 static void disclose(struct opener *opener, const struct fc_json_view *payload, struct fc_span text)
 {
     enum fc_err err = fc_sd_jwt_disclose(opener->arena, payload, text);
-    opener->envelope->selective = true;
+    opener->envelope->has_sd_jwt = true;
     if (text.len > 0 && memchr(text.data, '~', text.len))
         opener->budget_spent++;
     if (err != FC_OK) {
@@ -228,11 +228,11 @@ static void open_verifiable(struct opener *opener, const struct fc_json_view *va
         fail(opener, FC_E_BOUND, "credentials are nested more than %d levels deep",
              FC_ENVELOPE_WRAPS_MAX);
     } else if (enveloped_jwt.len > 0) {
-        opener->envelope->enveloped = true;
+        opener->envelope->has_jwt_data_url = true;
         open_jwt(opener, enveloped_jwt, depth + 1);
     } else if (text && !is_object) {
         if (fc_jwt_split(value->text, &jwt)) {
-            opener->envelope->jwt = true;
+            opener->envelope->has_jwt_string = true;
             open_jwt(opener, value->text, depth + 1);
         }
     } else if (list) {
@@ -263,7 +263,7 @@ static void add_plain_node(struct opener *opener, const struct fc_json_view *nod
             /* Only items with one of DCAT's classes count. The table of key ranks records which
              * those are. */
             const struct fc_key_rank *rank = fc_key_rank_of(item);
-            if (rank && rank->dcat)
+            if (rank && rank->is_dcat_class)
                 add_plain_node(opener, item, depth + 1);
         }
     }
@@ -297,7 +297,7 @@ static void open_root(struct opener *opener, const struct fc_json_view *root)
     const struct fc_json_view *graph = fc_json_view_get(root, "@graph");
     const char *id = fc_member_id(root);
     if (token) { /* the other members are only an unsigned copy of the JWT */
-        opener->envelope->jwt = true;
+        opener->envelope->has_jwt_string = true;
         open_jwt(opener, fc_span_str(token), 0);
         return;
     }
@@ -326,7 +326,7 @@ enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_are
         fail(&opener, FC_E_BOUND, "the document has %zu bytes; the limit is %d", document.len,
              FC_CONTENT_BYTES_MAX);
     } else if (fc_jwt_split(document, &jwt)) {
-        envelope->bare_jwt = true;
+        envelope->is_bare_jwt = true;
         open_jwt(&opener, document, 0);
     } else if (fc_yaml_detect(document)) {
         fail(&opener, FC_E_JSON, FC_YAML_REFUSAL);

@@ -37,10 +37,10 @@ struct fc_envelope {
     const struct fc_json_view *presentation; /* the outermost one; may be NULL */
     struct fc_envelope_parts texts;          /* the JSON-LD documents: the root, and one per JWT */
     struct fc_envelope_parts credentials, subjects;
-    bool bare_jwt;  /* the whole document is a JWT */
-    bool jwt;       /* it contains a JWT as a string */
-    bool enveloped; /* it contains a JWT in a data: URL */
-    bool selective; /* one of its JWTs uses selective disclosure (sd_jwt.h) */
+    bool is_bare_jwt;      /* the whole document is a JWT */
+    bool has_jwt_string;   /* it contains a JWT as a string */
+    bool has_jwt_data_url; /* it contains a JWT in a data: URL */
+    bool has_sd_jwt;       /* one of its JWTs uses selective disclosure (sd_jwt.h) */
 };
 
 /* Parses a document and decodes its JWTs, without checking signatures. The result lives in the

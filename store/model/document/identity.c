@@ -251,7 +251,7 @@ static void shorten_key(struct chooser *chooser, const struct fc_envelope_part *
     const struct fc_hash hash = fc_hash("fedcat.id.1", fc_span_str(out->key));
     suffix[0] = strchr(subject, '#') ? '-' : '#'; /* an IRI can have only one "#" */
     fc_hex(hash.b, HASH_DIGITS / 2, suffix + 1);
-    out->id_bytes = strlen(out->key);
+    out->overlong_id_bytes = strlen(out->key);
     out->key = concatenate(chooser, subject, suffix);
 }
 
@@ -270,9 +270,9 @@ static const char *embedded_proof_kind(const struct fc_json_view *object)
 static const char *proof_kind_of(const struct fc_envelope *envelope,
                                  const struct fc_envelope_part *primary)
 {
-    if (envelope->enveloped && !envelope->bare_jwt)
+    if (envelope->has_jwt_data_url && !envelope->is_bare_jwt)
         return "enveloped";
-    if (envelope->bare_jwt || envelope->jwt)
+    if (envelope->is_bare_jwt || envelope->has_jwt_string)
         return "jwt";
     const char *proof = primary ? embedded_proof_kind(primary->credential) : NULL;
     if (!proof)
@@ -327,9 +327,9 @@ static const char *media_type_of(const struct fc_envelope *envelope, bool is_did
 {
     const struct fc_json_view *root = envelope->root;
     const bool has_context = fc_json_view_get(root, "@context") != NULL;
-    if (envelope->bare_jwt && envelope->selective)
+    if (envelope->is_bare_jwt && envelope->has_sd_jwt)
         return envelope->presentation ? "application/vp+sd-jwt" : "application/vc+sd-jwt";
-    if (envelope->bare_jwt)
+    if (envelope->is_bare_jwt)
         return envelope->presentation ? "application/vp+jwt" : "application/vc+jwt";
     if (is_did_document)
         return has_context ? "application/did+ld+json" : "application/did+json";
@@ -350,8 +350,8 @@ enum fc_err fc_envelope_identify(const struct fc_envelope *envelope, struct fc_a
 {
     struct chooser chooser = {envelope, arena, FC_OK};
     const struct fc_envelope_part *primary = find_main_subject(envelope);
-    out->did = looks_like_did_document(envelope->root);
-    out->media_type = media_type_of(envelope, out->did);
+    out->is_did_document = looks_like_did_document(envelope->root);
+    out->media_type = media_type_of(envelope, out->is_did_document);
     out->proof = proof_kind_of(envelope, primary);
     out->key = choose_key(&chooser, primary);
 

@@ -57,8 +57,8 @@ bool fc_member_has_type(const struct fc_json_view *object, const char *local)
     return false;
 }
 
-enum fc_err fc_member_add(struct fc_arena *arena, const struct fc_json_view *object,
-                          const char *name, const struct fc_json_view *value)
+enum fc_err fc_member_add_if_absent(struct fc_arena *arena, const struct fc_json_view *object,
+                                    const char *name, const struct fc_json_view *value)
 {
     if (!value || !fc_json_view_is_object(object) || fc_member_named(object, name))
         return FC_OK;

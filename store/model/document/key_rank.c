@@ -70,7 +70,7 @@ const struct fc_key_rank *fc_key_rank_of_type(const char *local)
     for (size_t i = 0; i < sizeof ranks / sizeof ranks[0]; i++) {
         const struct fc_key_rank *rank = &ranks[i];
         const char *start = local;
-        if (rank->suffix && len > strlen(rank->type))
+        if (rank->matches_suffix && len > strlen(rank->type))
             start += len - strlen(rank->type);
         /* Comparing two letters in lower case avoids most calls of strcasecmp. */
         if ((start[0] | 0x20) == (rank->type[0] | 0x20) &&

@@ -10,8 +10,8 @@
 struct fc_key_rank {
     const char *type; /* a class name without its namespace; case is ignored */
     uint8_t rank;
-    bool suffix; /* any name that ends with `type` matches too */
-    bool dcat;   /* it is one of DCAT's classes, so a catalogue can list it */
+    bool matches_suffix; /* any name that ends with `type` matches too */
+    bool is_dcat_class;  /* it is one of DCAT's classes, so a catalogue can list it */
 };
 
 /* The rank of compliance credentials, and the rank of any type that is not in the table. */

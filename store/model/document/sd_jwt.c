@@ -100,7 +100,8 @@ static void place_members(struct disclosures *disclosures, const struct fc_json_
         if (!name || strcmp(name, "_sd") == 0 || strcmp(name, "...") == 0 ||
             fc_json_view_get(object, name)) {
             disclosures->has_name_clash = true;
-        } else if (fc_member_add(disclosures->arena, object, name, claim->next) != FC_OK) {
+        } else if (fc_member_add_if_absent(disclosures->arena, object, name, claim->next) !=
+                   FC_OK) {
             disclosures->err = FC_E_NOMEM;
         }
     }

@@ -46,7 +46,8 @@ static void record_url(struct fc_stmt_builder *builder, const struct fc_json_vie
         fc_stmt_append(builder, &builder->context_urls, url->text.data);
         return;
     }
-    struct fc_stmt_slot *slot = fc_stmt_put(builder, &builder->urls, USED_URLS, url->text);
+    struct fc_stmt_slot *slot =
+        fc_stmt_find_or_add_slot(builder, &builder->urls, USED_URLS, url->text);
     if (slot && !slot->value) {
         slot->value = builder; /* any pointer marks it as seen */
         fc_stmt_append(builder, &builder->context_urls, url->text.data);
@@ -73,7 +74,8 @@ static void record_prefix(struct fc_stmt_builder *builder, const struct fc_json_
     if (tables->first_prefix_count < FC_STMT_FEW_TERMS) {
         tables->first_prefixes[tables->first_prefix_count++] = term;
     } else {
-        struct fc_stmt_slot *slot = fc_stmt_put(builder, &tables->prefixes, 0, term->name);
+        struct fc_stmt_slot *slot =
+            fc_stmt_find_or_add_slot(builder, &tables->prefixes, 0, term->name);
         if (slot && !slot->value)
             slot->value = (void *)(uintptr_t)iri;
     }
@@ -99,7 +101,8 @@ static enum fc_err on_context(void *ctx, const struct fc_json_view *list)
 static enum fc_err on_unknown_context(void *ctx, struct fc_span url)
 {
     struct fc_stmt_builder *builder = ctx;
-    struct fc_stmt_slot *slot = fc_stmt_put(builder, &builder->urls, UNKNOWN_URLS, url);
+    struct fc_stmt_slot *slot =
+        fc_stmt_find_or_add_slot(builder, &builder->urls, UNKNOWN_URLS, url);
     if (slot && !slot->value) {
         slot->value = builder;
         fc_stmt_append(builder, &builder->unknown_contexts, fc_stmt_copy(builder, url));
@@ -114,7 +117,7 @@ static enum fc_err on_unknown_context(void *ctx, struct fc_span url)
 static bool is_wrapper(const struct fc_envelope *envelope, const struct fc_envelope_part *text)
 {
     const bool outermost = text == envelope->texts.first;
-    return envelope->texts.count > 1 && ((outermost && !envelope->bare_jwt) ||
+    return envelope->texts.count > 1 && ((outermost && !envelope->is_bare_jwt) ||
                                          !fc_member_named(text->json, "credentialSubject"));
 }
 
@@ -138,14 +141,14 @@ static enum fc_err build(const struct reading *reading, struct fc_ld *ld,
     mode.context = on_context;
     mode.unknown = on_unknown_context;
     fc_ld_lossless_begin(ld, &mode, reading->document_bytes);
-    fc_stmt_expect_parts(&builder, &reading->envelope);
+    fc_stmt_register_envelope_parts(&builder, &reading->envelope);
     for (const struct fc_envelope_part *text = reading->envelope.texts.first;
          text && builder.err == FC_OK; text = text->next) {
         builder.text_number++;
         builder.in_wrapper = is_wrapper(&reading->envelope, text);
         struct fc_ld_items items;
         builder.err = fc_ld_lossless_expand(ld, text->json, &items);
-        fc_stmt_add_text(&builder, &items);
+        fc_stmt_add_top_level_items(&builder, &items);
         if (builder.text_number == 1 && builder.top_nodes.count == 1)
             out->root = builder.top_nodes.items[0];
     }

@@ -84,7 +84,7 @@ struct fc_statements {
     /* The next members describe the document's form rather than its graph. */
     const char *media_type;   /* application/ld+json, application/vc+jwt, ... */
     const char *proof;        /* "none", "jwt", "enveloped", "jws-2020" or "data-integrity" */
-    bool did;                 /* it is a DID document */
+    bool is_did_document;     /* it is a DID document */
     bool is_product_offering; /* its subject has the members of TM Forum's ProductOffering */
     const char *const *context_urls;     /* the remote contexts and the namespaces that it names */
     const char *const *unknown_contexts; /* those remote contexts that could not be loaded */
@@ -99,7 +99,7 @@ struct fc_statements {
     const char *key_substitute;
     /* If the id was too long, so that `key` has its hash instead, this is the id's length.
      * Otherwise it is 0. */
-    size_t id_bytes;
+    size_t overlong_id_bytes;
 
     const struct fc_stmt_tables *tables; /* for the lookups below */
 };

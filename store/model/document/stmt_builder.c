@@ -73,8 +73,9 @@ void fc_stmt_append(struct fc_stmt_builder *builder, struct fc_stmt_list *list, 
     }
 }
 
-struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *builder, struct fc_stmt_table *table,
-                                 uint32_t scope, struct fc_span text)
+struct fc_stmt_slot *fc_stmt_find_or_add_slot(struct fc_stmt_builder *builder,
+                                              struct fc_stmt_table *table, uint32_t scope,
+                                              struct fc_span text)
 {
     struct fc_stmt_slot *slot = NULL;
     if (builder->err == FC_OK)
@@ -91,7 +92,8 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_sp
         /* Scope 0 is the whole document. Blank node labels, and ids in the JSON around JWTs, are
          * local to their JSON text. */
         const uint32_t scope = is_label || builder->in_wrapper ? builder->text_number : 0;
-        slot = fc_stmt_put(builder, &builder->tables->nodes, scope, fc_span(text, id.len));
+        slot = fc_stmt_find_or_add_slot(builder, &builder->tables->nodes, scope,
+                                        fc_span(text, id.len));
     }
     if (slot && slot->value)
         return slot->value;
@@ -157,8 +159,8 @@ static void add_type(struct fc_stmt_builder *builder, struct fc_stmt_draft *draf
         if (same_name(node->types[i], name))
             return;
     if (node->type_count >= LINEAR_SEARCH_ITEMS) {
-        struct fc_stmt_slot *slot =
-            fc_stmt_put(builder, &builder->names, type_scope(node), fc_span(text, iri.len));
+        struct fc_stmt_slot *slot = fc_stmt_find_or_add_slot(
+            builder, &builder->names, type_scope(node), fc_span(text, iri.len));
         if (!slot || slot->value)
             return;
         slot->value = draft; /* any pointer marks the type as seen */
@@ -186,7 +188,8 @@ static struct property *find_or_add_property(struct fc_stmt_builder *builder,
     }
     struct fc_stmt_slot *slot = NULL;
     if (draft->property_count >= LINEAR_SEARCH_ITEMS)
-        slot = fc_stmt_put(builder, &builder->names, property_scope(&draft->node), from->iri);
+        slot = fc_stmt_find_or_add_slot(builder, &builder->names, property_scope(&draft->node),
+                                        from->iri);
     if (slot && slot->value)
         return slot->value;
 
@@ -355,7 +358,7 @@ static void add_reverse(struct fc_stmt_builder *builder, const struct fc_stmt_dr
     }
 }
 
-void fc_stmt_add_text(struct fc_stmt_builder *builder, const struct fc_ld_items *items)
+void fc_stmt_add_top_level_items(struct fc_stmt_builder *builder, const struct fc_ld_items *items)
 {
     for (const struct fc_ld_item *item = items->first; item && builder->err == FC_OK;
          item = item->next) {
@@ -363,8 +366,8 @@ void fc_stmt_add_text(struct fc_stmt_builder *builder, const struct fc_ld_items 
         if (item->kind != FC_LD_NODE)
             continue;
         if (is_container(item)) {
-            fc_stmt_add_text(builder, &item->graph);
-            fc_stmt_add_text(builder, &item->included);
+            fc_stmt_add_top_level_items(builder, &item->graph);
+            fc_stmt_add_top_level_items(builder, &item->included);
             continue;
         }
         /* Reserve its place, so that it precedes the top-level nodes within it. */
@@ -383,7 +386,7 @@ static struct fc_stmt_draft *find_or_add_node_at(struct fc_stmt_builder *builder
     struct fc_stmt_draft *draft = fc_stmt_node(builder, id, global);
     if (!(builder->part_bits & fc_stmt_position_bit(at)))
         return draft;
-    struct fc_stmt_draft **part = fc_stmt_table_get(&builder->parts, 0, fc_stmt_position(&at));
+    struct fc_stmt_draft **part = fc_stmt_table_get(&builder->parts, 0, fc_stmt_position_key(&at));
     if (part)
         *part = draft;
     return draft;
@@ -494,8 +497,8 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
          property; property = property->next) {
         add_reverse(builder, draft, property);
     }
-    fc_stmt_add_text(builder, &item->graph);
-    fc_stmt_add_text(builder, &item->included);
+    fc_stmt_add_top_level_items(builder, &item->graph);
+    fc_stmt_add_top_level_items(builder, &item->included);
     builder->issuer_bit = outer_bit;
     return builder->err == FC_OK ? draft : NULL;
 }

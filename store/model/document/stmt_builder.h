@@ -83,8 +83,9 @@ char *fc_stmt_copy(struct fc_stmt_builder *builder, struct fc_span text);
 void fc_stmt_append(struct fc_stmt_builder *builder, struct fc_stmt_list *list, const void *item);
 
 /* Like fc_stmt_table_put, but records a failure in the builder. */
-struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *builder, struct fc_stmt_table *table,
-                                 uint32_t scope, struct fc_span text);
+struct fc_stmt_slot *fc_stmt_find_or_add_slot(struct fc_stmt_builder *builder,
+                                              struct fc_stmt_table *table, uint32_t scope,
+                                              struct fc_span text);
 
 /* Finds or adds the node with an id. Objects with the same IRI or blank node label share one node.
  * Any other id, such as "42" in plain JSON, is shared only if `global` is set, and otherwise makes
@@ -92,11 +93,11 @@ struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *builder, struct fc_stmt
 struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *builder, struct fc_span id, bool global);
 
 /* Adds the top-level items of an expanded JSON text. */
-void fc_stmt_add_text(struct fc_stmt_builder *builder, const struct fc_ld_items *items);
+void fc_stmt_add_top_level_items(struct fc_stmt_builder *builder, const struct fc_ld_items *items);
 
 /* Returns the key in `parts` for the JSON object that begins at the address `*at`. The key consists
  * of the bytes of that pointer, and so borrows the variable that holds it. */
-static inline struct fc_span fc_stmt_position(const uint8_t *const *at)
+static inline struct fc_span fc_stmt_position_key(const uint8_t *const *at)
 {
     return fc_span((const void *)at, sizeof *at);
 }
@@ -108,7 +109,8 @@ static inline uint64_t fc_stmt_position_bit(const uint8_t *at)
 }
 
 /* Registers the envelope's objects in `parts`. Call it before the texts are added. */
-void fc_stmt_expect_parts(struct fc_stmt_builder *builder, const struct fc_envelope *envelope);
+void fc_stmt_register_envelope_parts(struct fc_stmt_builder *builder,
+                                     const struct fc_envelope *envelope);
 
 /* Sets the subjects, credentials and presentation. Call it after the texts are added. */
 void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_envelope *envelope,

@@ -36,7 +36,7 @@ static void register_part(struct fc_stmt_builder *builder, const struct fc_json_
         return;
     struct fc_stmt_draft **node = fc_stmt_alloc(builder, sizeof(struct fc_stmt_draft *));
     struct fc_stmt_slot *slot =
-        fc_stmt_put(builder, &builder->parts, 0, fc_stmt_position(&json->at));
+        fc_stmt_find_or_add_slot(builder, &builder->parts, 0, fc_stmt_position_key(&json->at));
     if (node && slot) {
         *node = NULL;
         builder->part_bits |= fc_stmt_position_bit(json->at);
@@ -44,7 +44,8 @@ static void register_part(struct fc_stmt_builder *builder, const struct fc_json_
     }
 }
 
-void fc_stmt_expect_parts(struct fc_stmt_builder *builder, const struct fc_envelope *envelope)
+void fc_stmt_register_envelope_parts(struct fc_stmt_builder *builder,
+                                     const struct fc_envelope *envelope)
 {
     register_part(builder, envelope->presentation);
     for (const struct fc_envelope_part *part = envelope->credentials.first; part; part = part->next)
@@ -58,7 +59,7 @@ static struct fc_stmt_draft *node_of_json(const struct fc_stmt_builder *builder,
                                           const struct fc_json_view *json)
 {
     struct fc_stmt_draft **node =
-        json ? fc_stmt_table_get(&builder->parts, 0, fc_stmt_position(&json->at)) : NULL;
+        json ? fc_stmt_table_get(&builder->parts, 0, fc_stmt_position_key(&json->at)) : NULL;
     return node ? *node : NULL;
 }
 
@@ -121,7 +122,7 @@ static bool has_dcat_class(const struct fc_stmt_node *node)
 {
     for (uint32_t i = 0; i < node->type_count && i < TYPES_CHECKED; i++) {
         const struct fc_key_rank *rank = fc_key_rank_of_type(node->types[i].local);
-        if (rank && rank->dcat)
+        if (rank && rank->is_dcat_class)
             return true;
     }
     return false;
@@ -236,7 +237,8 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_enve
     /* Top-level nodes are subjects only in a plain document, not where they surround credentials.
      * The last two tests are for the non-standard wrappers that envelope.c opens. */
     const bool is_plain = lister.credentials.count == 0 && !out->presentation &&
-                          !envelope->bare_jwt && !envelope->jwt && !envelope->enveloped &&
+                          !envelope->is_bare_jwt && !envelope->has_jwt_string &&
+                          !envelope->has_jwt_data_url &&
                           !fc_member_named(envelope->root, "selfDescriptionCredential") &&
                           !fc_json_view_is_array(fc_member_named(envelope->root, "claims"));
     clear_visited(&lister);

@@ -110,8 +110,8 @@ bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *diagnostics)
 static void format_message(enum fc_rdf_diagnostic_kind kind, const char *text, const char *detail,
                            char *out, size_t size)
 {
-    fc_rdf_format(out, size, "%s%s%s%s%s", kinds[kind].before, text, kinds[kind].between, detail,
-                  kinds[kind].after);
+    fc_rdf_snprintf(out, size, "%s%s%s%s%s", kinds[kind].before, text, kinds[kind].between, detail,
+                    kinds[kind].after);
 }
 
 void fc_rdf_diagnostic_format(enum fc_rdf_diagnostic_kind kind, struct fc_span text,
@@ -139,9 +139,9 @@ void fc_rdf_diagnostics_print(const struct fc_rdf_diagnostics *diagnostics, bool
             format_message((enum fc_rdf_diagnostic_kind)kind, diagnostic->text, diagnostic->instead,
                            text, sizeof text);
             if (diagnostic->line > 0)
-                fc_rdf_format(line, sizeof line, ":%u", diagnostic->line);
+                fc_rdf_snprintf(line, sizeof line, ":%u", diagnostic->line);
             if (diagnostic->count > 1)
-                fc_rdf_format(times, sizeof times, " (%" PRIu64 " times)", diagnostic->count);
+                fc_rdf_snprintf(times, sizeof times, " (%" PRIu64 " times)", diagnostic->count);
             (void)fprintf(stderr, "%s%s: %s%s\n", diagnostic->file ? diagnostic->file : "", line,
                           text, times);
         }

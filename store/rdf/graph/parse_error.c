@@ -19,7 +19,7 @@ void fc_rdf_say(struct fc_error *error, unsigned line, unsigned column, const ch
     error->column = column;
 }
 
-void fc_rdf_format(char *out, size_t size, const char *format, ...)
+void fc_rdf_snprintf(char *out, size_t size, const char *format, ...)
 {
     va_list args;
     va_start(args, format);

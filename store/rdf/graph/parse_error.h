@@ -12,7 +12,7 @@ void fc_rdf_say(struct fc_error *error, unsigned line, unsigned column, const ch
     __attribute__((format(printf, 4, 5)));
 
 /* Like snprintf, where truncation is intended. */
-void fc_rdf_format(char *out, size_t size, const char *format, ...)
+void fc_rdf_snprintf(char *out, size_t size, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
 #endif

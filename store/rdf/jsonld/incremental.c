@@ -161,8 +161,8 @@ static enum fc_err read_node(struct fc_ld *ld, const uint8_t **at, const struct 
 {
     const uint8_t *end = ld->text.data + ld->text.len, *start = *at;
     size_t used;
-    enum fc_err err =
-        fc_json_view_next(&ld->arena, fc_span(start, (size_t)(end - start)), &used, node, NULL);
+    enum fc_err err = fc_json_view_read_validated(&ld->arena, fc_span(start, (size_t)(end - start)),
+                                                  &used, node, NULL);
     *at = start + used;
     if (err == FC_OK)
         return FC_OK;

@@ -49,7 +49,7 @@ void fc_rdf_lines_mark(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, uin
     lines->marked = count;
     lines->row = row;
     if (row > 0 && lines->source_count > 0)
-        lines->sources[lines->source_count - 1].rows = true;
+        lines->sources[lines->source_count - 1].is_table = true;
 }
 
 static int compare_triples(const struct fc_rdf_triple *a, const struct fc_rdf_triple *b)
@@ -163,8 +163,8 @@ struct fc_rdf_location fc_rdf_lines_find(const struct fc_rdf_lines *lines,
     }
 
     /* The item belongs to the last file that begins at or before it. */
-    size_t after = fc_lower_bound(i, lines->source_count, lines->sources[i].first <= item);
+    size_t after = fc_lower_bound(i, lines->source_count, lines->sources[i].first_item <= item);
     const struct fc_rdf_source *source = after > 0 ? &lines->sources[after - 1] : NULL;
     return (struct fc_rdf_location){source ? source->name : NULL, lines->items[item].line,
-                                    source && source->rows};
+                                    source && source->is_table};
 }

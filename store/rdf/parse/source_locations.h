@@ -17,9 +17,9 @@ struct fc_rdf_line {
 
 /* An input file. */
 struct fc_rdf_source {
-    const char *name; /* borrowed */
-    size_t first;     /* the index in `items` of its first location */
-    bool rows;        /* it is a spreadsheet, so line numbers are row numbers */
+    const char *name;  /* borrowed */
+    size_t first_item; /* the index in `items` of its first location */
+    bool is_table;     /* it is a spreadsheet, so line numbers are row numbers */
 };
 
 /* The table of locations. Start with a zeroed struct, and free it with fc_rdf_lines_finish. */
@@ -62,7 +62,7 @@ FC_MUST_USE enum fc_err fc_rdf_lines_select(struct fc_rdf_lines *lines, const ui
 struct fc_rdf_location {
     const char *file; /* NULL if unknown */
     uint32_t line;    /* 0 if unknown */
-    bool row;         /* `line` is a row of a table */
+    bool is_row;      /* `line` is a row of a table */
 };
 
 /* Returns where a statement is. If the object is FC_RDF_NONE, returns where the property's last

@@ -229,7 +229,7 @@ enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label
     struct fc_buf full = {0};
     if (reader->document > 0) {
         char number[16];
-        fc_rdf_format(number, sizeof number, "%u/", reader->document);
+        fc_rdf_snprintf(number, sizeof number, "%u/", reader->document);
         fc_buf_append(&full, number, strlen(number));
         fc_buf_append(&full, label.data, label.len);
         term.text = fc_buf_span(&full);
@@ -244,7 +244,7 @@ enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label
 enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id)
 {
     char label[16];
-    fc_rdf_format(label, sizeof label, ":%u", reader->unlabelled_count++);
+    fc_rdf_snprintf(label, sizeof label, ":%u", reader->unlabelled_count++);
     return fc_rdf_take_blank(reader, fc_span_str(label), id);
 }
 
@@ -262,8 +262,8 @@ static enum fc_err repair_language(struct fc_rdf_reader *reader, struct fc_span 
                                  fc_span_str("the literal is kept without it"));
     }
     char detail[96];
-    fc_rdf_format(detail, sizeof detail, "read as \"%.*s\"", (int)language->len,
-                  (const char *)language->data);
+    fc_rdf_snprintf(detail, sizeof detail, "read as \"%.*s\"", (int)language->len,
+                    (const char *)language->data);
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given, fc_span_str(detail));
 }
 

@@ -280,7 +280,7 @@ static enum fc_err intern_property(struct fc_xml_grammar *grammar, struct elemen
     struct fc_span full;
     char member[16];
     if (fc_xml_is_rdf(ns, local, "li")) {
-        fc_rdf_format(member, sizeof member, "_%u", ++node->li_count);
+        fc_rdf_snprintf(member, sizeof member, "_%u", ++node->li_count);
         local = fc_span_str(member);
     }
     enum fc_err err = join_name(grammar, ns, local, &full);

@@ -81,7 +81,7 @@ static unsigned html_entity_code(struct fc_span name)
     /* The name is searched for between two spaces, and needs a NUL. */
     if (name.len + 3 > sizeof wanted)
         return 0;
-    fc_rdf_format(wanted, sizeof wanted, " %.*s ", (int)name.len, (const char *)name.data);
+    fc_rdf_snprintf(wanted, sizeof wanted, " %.*s ", (int)name.len, (const char *)name.data);
     const char *found = strstr(latin1_entities, wanted);
     if (!found)
         return 0;
@@ -119,8 +119,8 @@ static bool is_allowed_reference(struct fc_span name)
     char digits[32], *end;
     bool hex = name.len > 1 && name.data[1] == 'x';
     int prefix_len = hex ? 2 : 1;
-    fc_rdf_format(digits, sizeof digits, "%.*s", (int)name.len - prefix_len,
-                  (const char *)name.data + prefix_len);
+    fc_rdf_snprintf(digits, sizeof digits, "%.*s", (int)name.len - prefix_len,
+                    (const char *)name.data + prefix_len);
     unsigned long code = strtoul(digits, &end, hex ? 16 : 10);
     if (*end || end == digits)
         return true; /* not a number: the parser reports it */
@@ -162,7 +162,7 @@ static enum fc_err repair_ampersand(struct repair *repair)
     }
     if (code > 0) {
         char reference[16];
-        fc_rdf_format(reference, sizeof reference, "&#%u;", code);
+        fc_rdf_snprintf(reference, sizeof reference, "&#%u;", code);
         return replace(repair, written.len, reference, written,
                        "is not an XML entity: read as the HTML entity");
     }

@@ -56,7 +56,7 @@ static void counting_sort(const struct fc_shacl_graph *graph, const struct fc_rd
         to[starts[(size_t)(by_object ? from[i].o : from[i].p) + 1]++] = from[i];
 }
 
-enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph)
+enum fc_err fc_shacl_graph_index_objects(struct fc_shacl_graph *graph)
 {
     if (graph->by_object)
         return FC_OK;
@@ -96,8 +96,8 @@ static bool sorts_before(const struct fc_rdf *rdf, fc_rdf_id a, fc_rdf_id b)
     return a != b && fc_span_cmp(fc_rdf_term(rdf, a).text, fc_rdf_term(rdf, b).text) < 0;
 }
 
-struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc_rdf_id s,
-                                          fc_rdf_id p)
+struct fc_shacl_range fc_shacl_graph_outgoing(const struct fc_shacl_graph *graph, fc_rdf_id s,
+                                              fc_rdf_id p)
 {
     struct fc_shacl_range about = fc_shacl_graph_about(graph, s);
     size_t first = 0;
@@ -116,8 +116,8 @@ struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc
     return (struct fc_shacl_range){about.triples + first, end - first};
 }
 
-struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_rdf_id o,
-                                        fc_rdf_id p)
+struct fc_shacl_range fc_shacl_graph_incoming(const struct fc_shacl_graph *graph, fc_rdf_id o,
+                                              fc_rdf_id p)
 {
     if (o >= graph->term_count || p == FC_RDF_NONE)
         return (struct fc_shacl_range){0};
@@ -141,8 +141,8 @@ enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id
     /* Breadth-first search, with `found` as the queue. */
     for (size_t i = 0; i < end; i++) {
         struct fc_shacl_range links =
-            subclasses ? fc_shacl_graph_to(graph, found[i], graph->subclass_of)
-                       : fc_shacl_graph_from(graph, found[i], graph->subclass_of);
+            subclasses ? fc_shacl_graph_incoming(graph, found[i], graph->subclass_of)
+                       : fc_shacl_graph_outgoing(graph, found[i], graph->subclass_of);
         for (size_t k = 0; k < links.count; k++) {
             fc_rdf_id next = subclasses ? links.triples[k].s : links.triples[k].o;
             if (!seen[next]) {

@@ -31,16 +31,16 @@ FC_MUST_USE enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph,
                                              const struct fc_rdf *rdf);
 
 /* Adds the index by object unless it exists. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_graph_invert(struct fc_shacl_graph *graph);
+FC_MUST_USE enum fc_err fc_shacl_graph_index_objects(struct fc_shacl_graph *graph);
 void fc_shacl_graph_finish(struct fc_shacl_graph *graph);
 
 /* These return the statements with the given subject `s`, predicate `p` or object `o`. The range is
- * empty if an argument is FC_RDF_NONE. fc_shacl_graph_to needs the index by object. */
+ * empty if an argument is FC_RDF_NONE. fc_shacl_graph_incoming needs the index by object. */
 struct fc_shacl_range fc_shacl_graph_about(const struct fc_shacl_graph *graph, fc_rdf_id s);
-struct fc_shacl_range fc_shacl_graph_from(const struct fc_shacl_graph *graph, fc_rdf_id s,
-                                          fc_rdf_id p);
-struct fc_shacl_range fc_shacl_graph_to(const struct fc_shacl_graph *graph, fc_rdf_id o,
-                                        fc_rdf_id p);
+struct fc_shacl_range fc_shacl_graph_outgoing(const struct fc_shacl_graph *graph, fc_rdf_id s,
+                                              fc_rdf_id p);
+struct fc_shacl_range fc_shacl_graph_incoming(const struct fc_shacl_graph *graph, fc_rdf_id o,
+                                              fc_rdf_id p);
 
 /* Lists the class `start`, followed by all its direct and indirect superclasses. If `subclasses` is
  * true, lists its subclasses instead, which needs the index by object. The list is empty if `start`

@@ -182,7 +182,7 @@ enum fc_err fc_name_order_get(struct fc_search_run *run, const struct fc_collati
     if (err != FC_OK)
         return err;
 
-    struct order *order = find_or_evict_order(orders, fc_collation_order(collation));
+    struct order *order = find_or_evict_order(orders, fc_collation_name(collation));
     err = update_order(run, collation, order);
     fc_docs_destroy(order->doc_set);
     order->doc_set = err == FC_OK ? fc_docs_copy(run->seen) : NULL;

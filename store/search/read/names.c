@@ -47,7 +47,7 @@ static enum fc_err append_collation_key(struct fc_search_run *run,
     *keyed = (struct keyed_doc){.doc = doc, .at = keys->len};
     enum fc_err err = fc_run_written_name(run, doc, &name);
     if (err == FC_OK)
-        err = fc_collation_key(collation, name, keys);
+        err = fc_collation_append_sort_key(collation, name, keys);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     keyed->len = (uint32_t)(keys->len - keyed->at);
@@ -88,7 +88,7 @@ enum fc_err fc_run_rank_by_name(struct fc_search_run *run, const struct fc_colla
 {
     size_t low = 0, high = count;
     struct fc_buf keys = {0};
-    enum fc_err err = fc_collation_key(collation, name, &keys);
+    enum fc_err err = fc_collation_append_sort_key(collation, name, &keys);
     size_t len = keys.len;
     while (low < high && err == FC_OK) {
         size_t middle = low + (high - low) / 2;

@@ -58,7 +58,7 @@ enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, stru
     const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
     if (!scheme)
         return FC_OK;
-    return fc_periods_attested(&query, scheme, docs);
+    return fc_periods_find_attested(&query, scheme, docs);
 }
 
 struct counter {

@@ -103,7 +103,7 @@ static void find_named_values(struct fc_span text, struct named_values *names)
 {
     if (!fc_concepts_may_name_value(text))
         return;
-    names->country = fc_country_named(text);
+    names->country = fc_country_find_by_name(text);
     names->theme = fc_theme_find(text);
     names->kind = fc_kind_named(text);
     if (!names->country) /* "Suomi" is both */

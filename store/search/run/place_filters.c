@@ -13,7 +13,7 @@ static const char *find_country(enum fc_facet facet, struct fc_span text)
     const struct fc_span name = fc_facet_text(facet, text);
     /* Up to three bytes are read as a code, and more as a name. If that fails, fc_country_of_site
      * is asked, because it also knows the EEA. Its other answers are ignored. */
-    const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_named(name);
+    const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_find_by_name(name);
     const char *group = country ? NULL : fc_country_of_site(name);
     return group && strcmp(group, "EEA") == 0 ? group : country;
 }

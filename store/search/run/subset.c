@@ -131,7 +131,7 @@ static enum fc_err count_values(struct counting *counting, unsigned facet)
 }
 
 enum fc_err fc_subset_count(struct fc_replica *replica, unsigned facet, const struct fc_docs *docs,
-                            fc_subset_counted *each, void *ctx)
+                            fc_subset_count_fn *each, void *ctx)
 {
     struct fc_query query;
     struct fc_query_matches all;

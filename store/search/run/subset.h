@@ -53,9 +53,9 @@ FC_MUST_USE enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigne
 /* Calls `each` for every value of the facet that occurs among `docs`, with its number of documents.
  * The values of FC_FACET_PARTICIPANT are binary participant ids. Spans are valid during the
  * callback. An error from the callback stops the iteration and is returned. */
-typedef enum fc_err fc_subset_counted(void *ctx, struct fc_span value, uint64_t count);
+typedef enum fc_err fc_subset_count_fn(void *ctx, struct fc_span value, uint64_t count);
 FC_MUST_USE enum fc_err fc_subset_count(struct fc_replica *replica, unsigned facet,
-                                        const struct fc_docs *docs, fc_subset_counted *each,
+                                        const struct fc_docs *docs, fc_subset_count_fn *each,
                                         void *ctx);
 
 #endif

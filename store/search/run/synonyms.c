@@ -154,7 +154,7 @@ static enum fc_err find_word_docs(struct fc_search_run *run, const struct fc_con
         err = drop_urls(run, term, tiers);
     if (err == FC_OK && prefix > 0)
         err = keep_prefix(run, fc_span(word.text, prefix), tiers);
-    if (err == FC_OK && fc_language_compounds(synonym->language)) {
+    if (err == FC_OK && fc_language_forms_compounds(synonym->language)) {
         err = add_compound_docs(
             run, fc_stem(run->index->analyser->stemmer, synonym->language, folded), tiers);
     }
@@ -213,7 +213,7 @@ static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
          * FC_TIER_DETAIL are searched. */
         struct fc_docs **target = i == 0 ? tiers : with_term;
         err = add_term_docs(run, term, FC_TIER_DETAIL, target);
-        if (err == FC_OK && fc_language_compounds(language))
+        if (err == FC_OK && fc_language_forms_compounds(language))
             err = add_marked_term_docs(run, term, FC_TERM_PART, FC_TIER_DETAIL, target);
         if (i > 0)
             intersect(tiers, with_term);
@@ -294,7 +294,7 @@ enum fc_err fc_run_compounds(struct fc_search_run *run, struct fc_span word, str
     struct fc_form last = {0}; /* the last stem looked up; most languages give the same one */
     for (; languages && word.len >= WORD_BYTES_MIN && err == FC_OK; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
-        if (!fc_language_compounds(language))
+        if (!fc_language_forms_compounds(language))
             continue;
         struct fc_span stem = fc_stem(run->index->analyser->stemmer, language, word);
         if (stem.len <= sizeof last.text && !fc_span_eq(stem, fc_span(last.text, last.len))) {

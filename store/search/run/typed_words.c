@@ -134,7 +134,8 @@ static bool add_compound_parts(struct fc_typed_query *typed, const struct fc_wor
         if (!(typed->languages & 1u << language))
             continue;
         if (one_known_part)
-            count = fc_compound_ends(typed->stemmer, language, fc_typed_folded_text(word), parts);
+            count = fc_compound_split_loosely(typed->stemmer, language, fc_typed_folded_text(word),
+                                              parts);
         else
             count = fc_compound_parts(typed->stemmer, language, fc_typed_folded_text(word), parts);
     }

@@ -20,7 +20,7 @@ enum fc_err fc_run_verdicts_open(struct fc_search_run *run)
 {
     struct fc_query_result *result = run->result;
     uint64_t counts[FC_VERDICTS] = {0};
-    enum fc_err err = fc_verdict_sets_within(&run->verdicts, run->replica, run->txn);
+    enum fc_err err = fc_verdict_sets_open_in_txn(&run->verdicts, run->replica, run->txn);
     result->by_verdict = fc_query_has_field(run->query, FC_QUERY_CONFORMS);
     result->has_rules = run->verdicts.has_rules;
     if (err == FC_OK && result->by_verdict && result->has_rules)
@@ -60,7 +60,7 @@ enum fc_err fc_run_verdict_of(const struct fc_search_run *run, uint32_t doc,
     *verdict = view_verdict(run);
     if (part->view > 0)
         return FC_OK;
-    return fc_verdict_sets_of(&part->verdicts, doc, verdict);
+    return fc_verdict_sets_get(&part->verdicts, doc, verdict);
 }
 
 /* Counts the matches by verdict. The public ones are looked up, and all others have the views'

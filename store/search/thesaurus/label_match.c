@@ -140,7 +140,7 @@ static bool next_key_word(struct fc_word_reader *reader, uint32_t skip_stop_word
 static bool matches_label(const struct phrase *phrase, const struct fc_concept_phrase *key,
                           const struct fc_label *label, bool *exact)
 {
-    int language = fc_label_stemmer(label->language);
+    int language = fc_label_stem_language(label->language);
     /* As in the key, stop words are ignored if at least two other words remain. */
     uint32_t skip = key->content_words > 1 ? 1u << language : 0;
     struct fc_word_reader reader = fc_word_reader(label->text);
@@ -196,7 +196,7 @@ static void find_candidates(const struct matcher *matcher,
             continue;
         struct fc_hash_probe probe =
             fc_thesaurus_probe(matcher->thesaurus, &keys[language], language);
-        while (fc_thesaurus_next(matcher->thesaurus, &probe, &label)) {
+        while (fc_thesaurus_probe_next(matcher->thesaurus, &probe, &label)) {
             if (label.language == language && (!label.acronym || fc_span_eq(typed, label.text)) &&
                 matches_label(phrase, &keys[language], &label, &exact)) {
                 add_candidate(phrase, &label, exact);
@@ -406,8 +406,8 @@ bool fc_label_has_word(const struct fc_thesaurus *thesaurus, struct fc_stemmer *
         char text[FC_PHRASE_BYTES_MAX];
         fc_label_key_add(&key, stemmer, __builtin_ctz(rest), word, 0);
         struct fc_hash_probe probe = fc_thesaurus_probe(thesaurus, &key, __builtin_ctz(rest));
-        while (fc_thesaurus_next(thesaurus, &probe, &label)) {
-            if (fc_expansion_is_inflected(fc_label_stemmer(label.language), word,
+        while (fc_thesaurus_probe_next(thesaurus, &probe, &label)) {
+            if (fc_expansion_is_inflected(fc_label_stem_language(label.language), word,
                                           fc_span(text, fc_fold(label.text, text, sizeof text)))) {
                 return true;
             }

@@ -114,9 +114,9 @@ static enum fc_err add_literal(struct reader *reader, fc_rdf_id id, bool preferr
     struct fc_rdf_term term = fc_rdf_term(reader->rdf, id);
     if (term.kind != FC_RDF_LITERAL)
         return FC_OK;
-    return fc_thesaurus_add(reader->thesaurus, reader->stemmer,
-                            normalise(term.text, text, sizeof text),
-                            term.language.len ? (const char *)term.language.data : NULL, preferred);
+    return fc_thesaurus_add_label(
+        reader->thesaurus, reader->stemmer, normalise(term.text, text, sizeof text),
+        term.language.len ? (const char *)term.language.data : NULL, preferred);
 }
 
 /* Adds a label. `id` is either a literal, or a SKOS-XL label resource whose literalForm has the
@@ -154,8 +154,8 @@ static enum fc_err add_concept(struct reader *reader, const struct fc_rdf_triple
     for (size_t i = 0; i < count; i++)
         if (rules_out_concept(reader, &triples[i]))
             return FC_OK;
-    fc_thesaurus_next_concept(reader->thesaurus,
-                              namespace_of(fc_rdf_term(reader->rdf, triples[0].s)));
+    fc_thesaurus_begin_concept(reader->thesaurus,
+                               namespace_of(fc_rdf_term(reader->rdf, triples[0].s)));
     for (size_t property = 0; property < LITERAL_FORM; property++) {
         for (size_t i = 0; i < count && err == FC_OK; i++)
             if (triples[i].p == reader->ids[property])

@@ -80,7 +80,7 @@ uint32_t fc_thesaurus_word_languages(const struct fc_thesaurus *thesaurus, struc
 void fc_label_key_add(struct fc_concept_phrase *key, struct fc_stemmer *stemmer, int language,
                       struct fc_span word, uint32_t stop_word_in)
 {
-    language = fc_label_stemmer(language);
+    language = fc_label_stem_language(language);
     fc_concept_phrase_add(key, fc_stem(stemmer, language, word), stop_word_in & 1u << language);
 }
 
@@ -100,8 +100,8 @@ struct fc_hash_probe fc_thesaurus_probe(const struct fc_thesaurus *thesaurus,
     return fc_hash_table_probe(&thesaurus->keys, key_hash(key, language));
 }
 
-bool fc_thesaurus_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,
-                       struct fc_label *label)
+bool fc_thesaurus_probe_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,
+                             struct fc_label *label)
 {
     if (!fc_hash_probe_next(probe))
         return false;
@@ -152,7 +152,7 @@ static bool is_repeated(const struct fc_thesaurus *thesaurus, const struct analy
 {
     struct fc_hash_probe probe = fc_thesaurus_probe(thesaurus, &analysis->key, language);
     struct fc_label label;
-    while (thesaurus->concept_open && fc_thesaurus_next(thesaurus, &probe, &label)) {
+    while (thesaurus->concept_open && fc_thesaurus_probe_next(thesaurus, &probe, &label)) {
         if (label.concept + 1 == thesaurus->counts.concepts && label.language == language &&
             fc_span_eq(label.text, text)) {
             return true;
@@ -189,14 +189,14 @@ static void add_words(struct fc_thesaurus *thesaurus, const struct analysis *ana
     }
 }
 
-void fc_thesaurus_next_concept(struct fc_thesaurus *thesaurus, struct fc_span scheme)
+void fc_thesaurus_begin_concept(struct fc_thesaurus *thesaurus, struct fc_span scheme)
 {
     thesaurus->next_scheme = (uint32_t)fc_concept_hash(scheme);
     thesaurus->concept_open = false;
 }
 
-enum fc_err fc_thesaurus_add(struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
-                             struct fc_span text, const char *tag, bool preferred)
+enum fc_err fc_thesaurus_add_label(struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
+                                   struct fc_span text, const char *tag, bool preferred)
 {
     struct fc_thesaurus_counts *counts = &thesaurus->counts;
     struct analysis analysis = {0};

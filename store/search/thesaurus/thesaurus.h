@@ -41,12 +41,13 @@ FC_MUST_USE enum fc_err fc_thesaurus_create(struct fc_thesaurus **thesaurus);
 void fc_thesaurus_destroy(struct fc_thesaurus *thesaurus); /* accepts NULL */
 
 /* The labels added from now on belong to a new concept. `scheme` identifies its vocabulary. */
-void fc_thesaurus_next_concept(struct fc_thesaurus *thesaurus, struct fc_span scheme);
+void fc_thesaurus_begin_concept(struct fc_thesaurus *thesaurus, struct fc_span scheme);
 
 /* Copies a label, unless the concept has it already. `tag` is its language, or NULL. Fails with
  * FC_E_NOMEM, or with FC_E_BOUND if the labels exceed 4 GiB. */
-FC_MUST_USE enum fc_err fc_thesaurus_add(struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
-                                         struct fc_span text, const char *tag, bool preferred);
+FC_MUST_USE enum fc_err fc_thesaurus_add_label(struct fc_thesaurus *thesaurus,
+                                               struct fc_stemmer *stemmer, struct fc_span text,
+                                               const char *tag, bool preferred);
 
 struct fc_thesaurus_counts fc_thesaurus_counts(const struct fc_thesaurus *thesaurus);
 
@@ -61,7 +62,7 @@ bool fc_thesaurus_label(const struct fc_thesaurus *thesaurus, uint32_t concept, 
 uint32_t fc_thesaurus_word_languages(const struct fc_thesaurus *thesaurus, struct fc_span word);
 
 /* The stemmer's language for labels in `language`. */
-static inline int fc_label_stemmer(int language)
+static inline int fc_label_stem_language(int language)
 {
     return language == FC_LABEL_UNTAGGED ? fc_stem_language(NULL) : language;
 }
@@ -74,7 +75,7 @@ void fc_label_key_add(struct fc_concept_phrase *key, struct fc_stemmer *stemmer,
  * the caller must check each label's words. The second returns false after the last label. */
 struct fc_hash_probe fc_thesaurus_probe(const struct fc_thesaurus *thesaurus,
                                         const struct fc_concept_phrase *key, int language);
-bool fc_thesaurus_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,
-                       struct fc_label *label);
+bool fc_thesaurus_probe_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,
+                             struct fc_label *label);
 
 #endif

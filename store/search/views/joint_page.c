@@ -55,7 +55,7 @@ static enum fc_err add_name_key(struct merge *merge, uint32_t doc)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 
     if (merge->collation)
-        return fc_collation_key(merge->collation, row.name, &merge->keys);
+        return fc_collation_append_sort_key(merge->collation, row.name, &merge->keys);
     fc_buf_append(&merge->keys, row.name.data, row.name.len);
     return fc_buf_check(&merge->keys);
 }

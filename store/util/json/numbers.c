@@ -14,7 +14,7 @@ static bool is_number_char(uint8_t c)
     return (c >= '0' && c <= '9') || c == '-' || c == '+' || c == '.' || c == 'e' || c == 'E';
 }
 
-bool fc_numbers_is_beyond(struct fc_span number)
+bool fc_numbers_is_oversized(struct fc_span number)
 {
     const char *text = (const char *)number.data;
     for (size_t i = 0; i < number.len; i++)
@@ -40,7 +40,7 @@ bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number)
             *number = fc_span(text.data + from, i - from);
             /* A number at the very end is skipped, because no byte follows that would stop strtod
              * or strtoll. */
-            if (i < text.len && fc_numbers_is_beyond(*number)) {
+            if (i < text.len && fc_numbers_is_oversized(*number)) {
                 *at = i;
                 return true;
             }

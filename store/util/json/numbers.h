@@ -6,7 +6,7 @@
 #include "store/util/bytes.h"
 
 /* Whether `number` is oversized. In memory, it must be followed by a byte that ends a number. */
-bool fc_numbers_is_beyond(struct fc_span number);
+bool fc_numbers_is_oversized(struct fc_span number);
 
 /* Finds the next oversized number in JSON text, starting at `*at` (initially 0), and advances `*at`
  * past it. Returns false if there is none. */

@@ -76,8 +76,8 @@ enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_
     return read_root(arena, text, false, !used, used ? used : &end, value, error);
 }
 
-enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
-                              const struct fc_json_view **value, struct fc_error *error)
+enum fc_err fc_json_view_read_validated(struct fc_arena *arena, struct fc_span text, size_t *used,
+                                        const struct fc_json_view **value, struct fc_error *error)
 {
     return read_root(arena, text, true, false, used, value, error);
 }

@@ -43,9 +43,9 @@ FC_MUST_USE enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span
                                           struct fc_error *error);
 
 /* As fc_json_view_read, for a text that was already validated as UTF-8. `used` must not be NULL. */
-FC_MUST_USE enum fc_err fc_json_view_next(struct fc_arena *arena, struct fc_span text, size_t *used,
-                                          const struct fc_json_view **value,
-                                          struct fc_error *error);
+FC_MUST_USE enum fc_err fc_json_view_read_validated(struct fc_arena *arena, struct fc_span text,
+                                                    size_t *used, const struct fc_json_view **value,
+                                                    struct fc_error *error);
 
 /* Appends the value on one line, numbers as they are written. */
 void fc_json_view_write(const struct fc_json_view *value, struct fc_buf *out);

@@ -194,7 +194,7 @@ static bool finish_scalar(struct fc_json_loader *loader, struct fc_json_view *va
         return true;
     if (parser->at < parser->end && *parser->at == '\0')
         parser->at++;
-    loader->has_oversized = is_number && fc_numbers_is_beyond(value->text);
+    loader->has_oversized = is_number && fc_numbers_is_oversized(value->text);
     if (loader->has_oversized)
         return fail(loader, FC_E_JSON);
     return true;

@@ -49,9 +49,9 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry,
         return FC_OK;
 
     /* A document that was imported from a spreadsheet is an offer, and need not be parsed. */
-    bool is_offer =
-        fc_sheet_is_origin_of(content) || (fc_document_read(content, &document, NULL) == FC_OK &&
-                                           fc_document_is_offer(fc_span_str(document.kind)));
+    bool is_offer = fc_sheet_created_document(content) ||
+                    (fc_document_read(content, &document, NULL) == FC_OK &&
+                     fc_document_is_offer(fc_span_str(document.kind)));
     fc_document_finish(&document);
     if (!is_offer) {
         exporter->non_offers++;

@@ -137,7 +137,7 @@ static enum fc_exit change_group(struct fc_cli *cli, struct fc_publisher *publis
     /* The request creates a reading key if the participant has none. Note whether it has, to tell
      * the user afterwards. */
     bool had_key =
-        fc_provider_reading_key(publisher->client, &publisher->participant, &key) == FC_OK;
+        fc_provider_fetch_reading_key(publisher->client, &publisher->participant, &key) == FC_OK;
     enum fc_exit status = find_members(cli, publisher, input, ids, &audience);
     if (status == FC_EXIT_OK)
         status = fc_provider_send(cli, publisher, &audience, &has_signed);
@@ -154,7 +154,7 @@ static enum fc_exit change_group(struct fc_cli *cli, struct fc_publisher *publis
 static enum fc_exit refresh(struct fc_cli *cli, struct fc_publisher *publisher)
 {
     uint64_t deltas;
-    enum fc_exit status = fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
+    enum fc_exit status = fc_provider_send_until_done(cli, publisher, FC_GROUP_REFRESH, &deltas);
     if (status == FC_EXIT_OK)
         fc_cli_note(cli, deltas > 0 ? "updated the groups" : "the groups are up to date");
     return status;
@@ -180,7 +180,7 @@ static enum fc_exit confirm_member(struct fc_cli *cli, struct fc_publisher *publ
 
     enum fc_exit status = fc_provider_send(cli, publisher, &audience, &has_signed);
     if (status == FC_EXIT_OK)
-        status = fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
+        status = fc_provider_send_until_done(cli, publisher, FC_GROUP_REFRESH, &deltas);
     if (status == FC_EXIT_OK)
         fc_cli_note(cli, "participant %.12s%s reads the groups that it is in with the key %s",
                     fc_hex_of(&member), fc_client_name(publisher->client, &member).text,

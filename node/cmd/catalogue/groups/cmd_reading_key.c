@@ -58,7 +58,7 @@ static bool is_current(struct fc_client *client, const struct fc_hash *participa
                        const struct fc_key *key)
 {
     struct fc_key published;
-    return fc_provider_reading_key(client, participant, &published) == FC_OK &&
+    return fc_provider_fetch_reading_key(client, participant, &published) == FC_OK &&
            fc_key_eq(&published, key);
 }
 
@@ -108,7 +108,7 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
     /* With --replace, proceed as if no key were published. */
     enum fc_err err = FC_E_MISSING;
     if (!input->replace)
-        err = fc_provider_reading_key(client, &publisher.participant, &published);
+        err = fc_provider_fetch_reading_key(client, &publisher.participant, &published);
     /* FC_E_CLOSED means that the node has gone away. Any other result but FC_E_MISSING counts as a
      * published key, even if its entry cannot be read. */
     if (err == FC_E_CLOSED) {
@@ -118,7 +118,7 @@ static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const 
                          "import, or use --replace if it was lost or stolen");
         status = FC_EXIT_USAGE;
     } else if (input->discard_groups) {
-        status = fc_provider_repeat(cli, &publisher, FC_GROUP_DISCARD, &deltas);
+        status = fc_provider_send_until_done(cli, &publisher, FC_GROUP_DISCARD, &deltas);
         /* Without groups, there is no need to wait for `fedcat group confirm` after a recovery. */
         if (status == FC_EXIT_OK)
             (void)!fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, publisher.participant.b);
@@ -156,7 +156,7 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot delete the key");
     /* Delete the decrypted copies of offers that were kept for this key. */
-    err = fc_private_views_sweep(&cli->home);
+    err = fc_private_views_delete_orphans(&cli->home);
     if (err == FC_OK)
         return FC_EXIT_OK;
     return fc_cli_fail(cli, err, "cannot delete the offers that it opened");

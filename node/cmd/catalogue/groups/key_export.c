@@ -76,7 +76,7 @@ enum fc_exit fc_reading_key_export(struct fc_cli *cli, struct fc_client *client,
                                    const struct fc_hash *participant, const char *file)
 {
     struct fc_key key;
-    enum fc_err err = fc_provider_reading_key(client, participant, &key);
+    enum fc_err err = fc_provider_fetch_reading_key(client, participant, &key);
     if (err == FC_E_MISSING) {
         fc_cli_warn(cli,
                     "the participant has no reading key: make one with fedcat reading-key new");
@@ -383,7 +383,7 @@ enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client,
     /* Warn if this is not the published key. That is expected if the key was withdrawn as
      * stolen. */
     if (fc_mark_find(&cli->home, FC_MARK_STOLEN, key.participant.b) != FC_OK &&
-        (fc_provider_reading_key(client, &key.participant, &published) != FC_OK ||
+        (fc_provider_fetch_reading_key(client, &key.participant, &published) != FC_OK ||
          !fc_key_eq(&published, &key.public_key)))
         fc_cli_warn(cli, "this is not the key that the participant has published, as far as this "
                          "node knows, so it may open nothing");

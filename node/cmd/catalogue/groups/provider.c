@@ -40,8 +40,8 @@ enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
-enum fc_err fc_provider_reading_key(struct fc_client *client, const struct fc_hash *participant,
-                                    struct fc_key *key)
+enum fc_err fc_provider_fetch_reading_key(struct fc_client *client,
+                                          const struct fc_hash *participant, struct fc_key *key)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
     struct fc_buf document = {0};
@@ -83,8 +83,8 @@ enum fc_exit fc_provider_send(struct fc_cli *cli, struct fc_publisher *publisher
     return FC_EXIT_OK;
 }
 
-enum fc_exit fc_provider_repeat(struct fc_cli *cli, struct fc_publisher *publisher,
-                                enum fc_group_action action, uint64_t *deltas)
+enum fc_exit fc_provider_send_until_done(struct fc_cli *cli, struct fc_publisher *publisher,
+                                         enum fc_group_action action, uint64_t *deltas)
 {
     const struct fc_audience audience = {.action = action};
     enum fc_exit status = FC_EXIT_OK;
@@ -122,5 +122,5 @@ enum fc_exit fc_provider_new_reading_key(struct fc_cli *cli, struct fc_publisher
     /* Remove the marker file which says that a stolen reading key awaits its replacement. A failure
      * is harmless, because the marker has no effect while a key is published. */
     (void)!fc_mark_clear(&cli->home, FC_MARK_STOLEN, publisher->participant.b);
-    return fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
+    return fc_provider_send_until_done(cli, publisher, FC_GROUP_REFRESH, &deltas);
 }

@@ -95,15 +95,15 @@ static void warn_of_missing_pages(struct fc_cli *cli, const struct fc_import_rep
         return;
 
     if (pages->page > 0 && pages->pages > 0)
-        fc_rdf_format(page_text, sizeof page_text, "page %" PRIu64 " of %" PRIu64 ", ", pages->page,
-                      pages->pages);
+        fc_rdf_snprintf(page_text, sizeof page_text, "page %" PRIu64 " of %" PRIu64 ", ",
+                        pages->page, pages->pages);
     if (pages->total > 0)
-        fc_rdf_format(entries, sizeof entries, "%" PRIu64 " of %" PRIu64 " entries", pages->entries,
-                      pages->total);
+        fc_rdf_snprintf(entries, sizeof entries, "%" PRIu64 " of %" PRIu64 " entries",
+                        pages->entries, pages->total);
     else
-        fc_rdf_format(entries, sizeof entries, "%" PRIu64 " entries", pages->entries);
+        fc_rdf_snprintf(entries, sizeof entries, "%" PRIu64 " entries", pages->entries);
     if (pages->next)
-        fc_rdf_format(next, sizeof next, " (%s)", pages->next);
+        fc_rdf_snprintf(next, sizeof next, " (%s)", pages->next);
     (void)fprintf(stderr,
                   "%s: %s%s; download the other pages too%s and import them all together. Until "
                   "then nothing is deleted\n",
@@ -140,9 +140,9 @@ void fc_import_report_refusal(struct fc_cli *cli, const struct fc_import_report 
     const size_t others = report->unattributed.count;
     char more[128] = "";
     if (others > 0)
-        fc_rdf_format(more, sizeof more,
-                      ". Without --prefix, --max-delete also deletes %zu %s of other catalogues",
-                      others, fc_cli_entries(others));
+        fc_rdf_snprintf(more, sizeof more,
+                        ". Without --prefix, --max-delete also deletes %zu %s of other catalogues",
+                        others, fc_cli_entries(others));
     fc_cli_warn(cli,
                 "%s: %" PRIu64 " of %" PRIu64
                 " entries are no longer in the catalogue; nothing was changed. One is %s. Use "

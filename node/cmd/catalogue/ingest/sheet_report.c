@@ -38,7 +38,7 @@ static void print_problem(void *ctx, const char *path, const struct fc_sheet_pro
     char place[FC_SHEET_PLACE_BYTES];
     if (number > (output->cli->json ? LISTED_MAX : PRINTED_MAX))
         return;
-    fc_sheet_place(problem, place);
+    fc_sheet_format_location(problem, place);
     if (!output->cli->json || problem->row == 0)
         fc_cli_warn(output->cli, "%s: %s%s%s%s", path, place, place[0] ? ": " : "",
                     problem->warning && !problem->note ? "warning: " : "", problem->message);
@@ -205,7 +205,7 @@ static enum fc_exit report_outcome(struct output *output, const char *path, enum
         return FC_EXIT_USAGE;
     case FC_SHEET_NEEDS_AUDIENCE:
         return fc_audience_refuse_unspecified(cli, output->result.restricted);
-    case FC_SHEET_TOO_MANY_GONE:
+    case FC_SHEET_TOO_MANY_DELETIONS:
         fc_cli_warn(cli,
                     "%s: %" PRIu64 " of %" PRIu64 " entries are no longer in the sheet; nothing "
                     "was changed. Raise --max-delete to delete them, or omit it to keep them",

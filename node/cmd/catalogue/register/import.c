@@ -34,7 +34,7 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
     struct output *output = ctx;
     const bool is_warning = problem->warning && !problem->note;
     char place[FC_SHEET_PLACE_BYTES];
-    fc_sheet_place(problem, place);
+    fc_sheet_format_location(problem, place);
     if (!problem->warning)
         output->errors++;
     if (is_warning)

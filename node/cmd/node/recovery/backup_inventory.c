@@ -390,8 +390,8 @@ static void report_token(const struct fc_cli *cli, const struct fc_json_value *i
     fc_buf_finish(&words);
 }
 
-void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
-                         const struct fc_owners *owners, bool stolen)
+void fc_inventory_warn_unrestored(const struct fc_cli *cli, const struct fc_json_value *inventory,
+                                  const struct fc_owners *owners, bool stolen)
 {
     const struct fc_json_value *tokens = fc_json_get(inventory, "tokens"), *value = NULL;
     const struct fc_json_value *keys = fc_json_get(inventory, "feed_keys");

@@ -195,7 +195,7 @@ void fc_backup_sources_warn_removed(const struct fc_cli *cli, const struct fc_ho
 
 /* -- after the restore ------------------------------------------------------------------------- */
 
-enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli)
+enum fc_exit fc_backup_sources_pause_unconfirmed(struct fc_cli *cli)
 {
     struct fc_source *sources = NULL;
     size_t count = 0;
@@ -220,8 +220,8 @@ enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli)
     return fc_cli_fail(cli, err, "%s/sources", cli->home.path);
 }
 
-enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *client,
-                                       const struct fc_ledger *ledger)
+enum fc_exit fc_backup_sources_pause_changed(struct fc_cli *cli, struct fc_client *client,
+                                             const struct fc_ledger *ledger)
 {
     struct fc_source *sources = NULL;
     size_t count = 0;

@@ -98,12 +98,12 @@ static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
     fc_unpack_fixed(in, node->key.b, sizeof node->key.b);
     node->participant = fc_message_get_hash(in);
     node->state = (enum fc_survey_state)fc_unpack_uint(in, FC_SURVEY_CURRENT);
-    node->own = fc_unpack_uint(in, 1) == 1;
+    node->same_operator = fc_unpack_uint(in, 1) == 1;
     fc_unpack_fixed(in, recovery.b, sizeof recovery.b);
     struct fc_span text = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
     (void)snprintf(name, FC_TEXT_BYTES_MAX + 1, "%.*s", (int)text.len, (const char *)text.data);
-    for (size_t i = 0; i < owners->count && !node->own; i++)
-        node->own = fc_key_eq(&owners->list[i].recovery.public_key, &recovery);
+    for (size_t i = 0; i < owners->count && !node->same_operator; i++)
+        node->same_operator = fc_key_eq(&owners->list[i].recovery.public_key, &recovery);
 }
 
 /* Copies the survey's current state into `run`. With `restart`, the node begins a new survey. */
@@ -171,7 +171,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
         if (waited_ms >= wait_ms || (!loading && run->result == FC_SURVEY_COMPLETE))
             break;
         if (!explained && now_us - progress_us >= EXPLAIN_AFTER_US) {
-            fc_catch_up_print_unheard(cli, run, "still waiting, until --wait is over, for");
+            fc_catch_up_print_unconfirmed(cli, run, "still waiting, until --wait is over, for");
             explained = true;
         }
         usleep(POLL_US);
@@ -209,11 +209,11 @@ static const char *unheard_reason(const struct fc_catch_up *run, const struct fc
     if (node->state == FC_SURVEY_BEHIND && run->result != FC_SURVEY_COMPLETE)
         return "holds less than this node";
     /* The states up to FC_SURVEY_ASKED are "silent" and "asked". */
-    return node->state <= FC_SURVEY_ASKED && !node->own ? "has not answered" : NULL;
+    return node->state <= FC_SURVEY_ASKED && !node->same_operator ? "has not answered" : NULL;
 }
 
-void fc_catch_up_print_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
-                               const char *heading)
+void fc_catch_up_print_unconfirmed(const struct fc_cli *cli, const struct fc_catch_up *run,
+                                   const char *heading)
 {
     for (uint32_t i = 0, named = 0; i < run->node_count; i++) {
         const char *why = unheard_reason(run, &run->nodes[i]);

@@ -41,8 +41,8 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
 
 /* Prints `heading` and the nodes that are silent, ahead or behind, one per line, if there are
  * any. */
-void fc_catch_up_print_unheard(const struct fc_cli *cli, const struct fc_catch_up *run,
-                               const char *heading);
+void fc_catch_up_print_unconfirmed(const struct fc_cli *cli, const struct fc_catch_up *run,
+                                   const char *heading);
 
 /* Adds the same nodes to an open object as "unheard". */
 void fc_catch_up_json(const struct fc_catch_up *run, struct fc_json *json);

@@ -102,7 +102,7 @@ static enum fc_exit install_backup(struct fc_cli *cli, const struct input *input
         return FC_EXIT_FAILED;
     }
 
-    enum fc_err err = fc_restoring_identify(input->path, &id);
+    enum fc_err err = fc_restoring_hash_backup(input->path, &id);
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_MISSING) {
         fc_cli_warn(cli,
@@ -229,7 +229,8 @@ static enum fc_exit replace_machine(struct fc_cli *cli, const struct input *inpu
                                    .stolen = input->stolen,
                                    .inventory = inventory};
     bool delivered = false;
-    enum fc_exit status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &announcement.node_key);
+    enum fc_exit status =
+        fc_new_node_ensure_key(cli, FC_KEY_NODE, "", false, &announcement.node_key);
     if (status == FC_EXIT_OK)
         status = fc_members_fetch(members);
     if (status == FC_EXIT_OK)
@@ -274,7 +275,7 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struc
     /* With --caught-up, no peer will confirm the restored data. Pause the sources for which that is
      * unsafe. fc_restored_accept then lets the node serve its entries without waiting for a
      * peer. */
-    if (input->caught_up && fc_backup_sources_pause_unheard(cli) != FC_EXIT_OK)
+    if (input->caught_up && fc_backup_sources_pause_unconfirmed(cli) != FC_EXIT_OK)
         return FC_EXIT_FAILED;
     enum fc_err err = fc_home_create(&cli->home);
     if (err == FC_OK && input->caught_up)

@@ -47,7 +47,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
      * that is unsafe. fc_restored_accept then lets the node serve its entries without waiting for a
      * peer. */
     if (status == FC_EXIT_OK && input.caught_up)
-        status = fc_backup_sources_pause_unheard(cli);
+        status = fc_backup_sources_pause_unconfirmed(cli);
     if (status == FC_EXIT_OK && input.caught_up) {
         enum fc_err err = fc_restored_accept(&cli->home);
         if (err != FC_OK)

@@ -174,7 +174,7 @@ enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16
     if (err == FC_OK)
         err = discard_incomplete(path);
     free(path);
-    return err == FC_OK ? fc_new_node_key(cli, FC_KEY_FEED, temporary_name, sealed, key)
+    return err == FC_OK ? fc_new_node_ensure_key(cli, FC_KEY_FEED, temporary_name, sealed, key)
                         : fc_cli_fail(cli, err, "feed key %s", temporary_name);
 }
 

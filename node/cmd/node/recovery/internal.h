@@ -41,7 +41,7 @@ enum fc_exit fc_announce_node(struct fc_cli *cli, const struct fc_announcement *
 
 /* Fills in the descriptor's endpoints and region from the configuration. They point into
  * `config`. */
-void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *descriptor);
+void fc_announce_fill_descriptor(const struct fc_config *config, struct fc_descriptor *descriptor);
 
 /* -- feed_recovery.c --------------------------------------------------------------------------- */
 
@@ -88,8 +88,8 @@ struct fc_json_value *fc_inventory_load(const struct fc_home *home);
 
 /* Warns of what a restore does not bring back: tokens, grants, the secrets of sources, and the keys
  * of participants other than the owners. `stolen` says that a thief has the old machine. */
-void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
-                         const struct fc_owners *owners, bool stolen);
+void fc_inventory_warn_unrestored(const struct fc_cli *cli, const struct fc_json_value *inventory,
+                                  const struct fc_owners *owners, bool stolen);
 
 /* -- backup_sources.c -------------------------------------------------------------------------- */
 
@@ -110,11 +110,11 @@ void fc_backup_sources_warn_removed(const struct fc_cli *cli, const struct fc_ho
 /* Call this before a restored node continues without an answer from any peer. Nothing can then
  * confirm that the settings of the restored sources are current, so this pauses those sources or
  * warns of them. */
-enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli);
+enum fc_exit fc_backup_sources_pause_unconfirmed(struct fc_cli *cli);
 
 /* Pauses the restored sources whose entries have changed since the backup. Prints its errors. */
-enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *client,
-                                       const struct fc_ledger *ledger);
+enum fc_exit fc_backup_sources_pause_changed(struct fc_cli *cli, struct fc_client *client,
+                                             const struct fc_ledger *ledger);
 
 /* Warns of the sources that are paused or need the operator's attention. `are_in_backup` is false
  * if there was no backup, or if it is too old to contain sources. */
@@ -171,7 +171,7 @@ void fc_members_close(struct fc_recovery_members *members);
 
 /* Sets `*id` to a hash of the backup's database. Returns FC_E_MISSING if the backup has no
  * database, or another file error. */
-FC_MUST_USE enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id);
+FC_MUST_USE enum fc_err fc_restoring_hash_backup(const char *backup, struct fc_hash *id);
 
 /* Records in HOME/restoring that the backup `id` is being restored. `guided` is true for a restore
  * with --recovery, which also replaces the keys. Returns file errors. */

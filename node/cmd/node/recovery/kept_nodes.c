@@ -72,7 +72,7 @@ static void sign_self(struct signing *signing)
     const struct fc_kept_nodes *kept = signing->kept;
     struct fc_descriptor self = {.node_key = *kept->self};
     struct fc_node known;
-    fc_announce_describe(kept->config, &self);
+    fc_announce_fill_descriptor(kept->config, &self);
     if (self.endpoint_count == 0 && kept->config->listen_count > 0 &&
         fc_ledger_node(signing->ledger, kept->self, &known) == FC_OK)
         self = current_descriptor(&known);

@@ -155,7 +155,7 @@ static struct fc_key derive_provisional_key(const struct fc_owner *owner, uint16
     return public_key;
 }
 
-void fc_announce_describe(const struct fc_config *config, struct fc_descriptor *descriptor)
+void fc_announce_fill_descriptor(const struct fc_config *config, struct fc_descriptor *descriptor)
 {
     bool announced = config->announce_count > 0;
     char *const *list = announced ? config->announce : config->listen;
@@ -192,7 +192,7 @@ static enum fc_exit sign_records(const struct plan *plan, const struct fc_certif
     struct fc_descriptor self = {.node_key = plan->announcement->node_key};
     struct fc_descriptor dead = {
         .node_key = plan->dead, .region = fc_span_str(""), .retired = true};
-    fc_announce_describe(plan->config, &self);
+    fc_announce_fill_descriptor(plan->config, &self);
     /* The retirement comes first. A repeated run that finds the new node in the ledger assumes that
      * the dead one is already retired. */
     enum fc_err err = FC_OK;

@@ -15,7 +15,7 @@
 enum { CHUNK_BYTES = 64 * 1024, LINE_BYTES = 80 };
 static const char file_name[] = FC_RESTORING_FILE;
 
-enum fc_err fc_restoring_identify(const char *backup, struct fc_hash *id)
+enum fc_err fc_restoring_hash_backup(const char *backup, struct fc_hash *id)
 {
     uint8_t block[sizeof id->b + CHUNK_BYTES]; /* the hash so far, then the next chunk */
     char *path = fc_path_join(backup, "store/data.mdb");

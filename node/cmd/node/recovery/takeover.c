@@ -315,7 +315,7 @@ static enum fc_exit finish_feeds(struct session *session)
             status = FC_EXIT_PARTLY;
     }
 
-    if (fc_backup_sources_compare(cli, session->client, session->ledger) != FC_EXIT_OK)
+    if (fc_backup_sources_pause_changed(cli, session->client, session->ledger) != FC_EXIT_OK)
         status = FC_EXIT_PARTLY;
     fc_config_free(config);
     /* Warn of what still blocks restricted offers. The last two arguments are a range of enum
@@ -351,7 +351,7 @@ static bool is_reading_key_outdated(const struct session *session, const struct 
     const struct fc_owners *owners = session->takeover->owners;
     struct fc_key published;
     if (owners->reading_count == 0 ||
-        fc_provider_reading_key(session->client, &owner->id, &published) != FC_OK ||
+        fc_provider_fetch_reading_key(session->client, &owner->id, &published) != FC_OK ||
         !is_from_backup(session, &owner->id, &published))
         return false;
     for (size_t i = 0; i < owners->reading_count; i++) {
@@ -420,7 +420,7 @@ static enum fc_exit wait_for_replication(const struct session *session,
     struct fc_peer_wait wait = {.client = session->client,
                                 .timeout_ms = session->takeover->wait_ms + REPLICATION_GRACE_MS};
     for (uint32_t i = 0; i < catch_up->node_count; i++)
-        if (!catch_up->nodes[i].own && catch_up->nodes[i].state == FC_SURVEY_CURRENT)
+        if (!catch_up->nodes[i].same_operator && catch_up->nodes[i].state == FC_SURVEY_CURRENT)
             wait.except = session->operator_id;
     if (fc_peer_wait_replicated(&wait) == FC_OK)
         return FC_EXIT_OK;
@@ -444,7 +444,7 @@ static enum fc_exit catch_up_with_peers(struct fc_cli *cli, struct fc_takeover *
         return status;
 
     if (catch_up->result < FC_SURVEY_MAJORITY) {
-        fc_catch_up_print_unheard(cli, catch_up, "cannot go on safely without these nodes");
+        fc_catch_up_print_unconfirmed(cli, catch_up, "cannot go on safely without these nodes");
         if (catch_up->needs_pin) {
             advise_pin(cli);
         } else {
@@ -472,8 +472,8 @@ static void report_losses(const struct session *session, const struct fc_catch_u
         fc_cli_note(cli, "changes that never left the old machine are lost");
     else
         fc_cli_warn(cli, "no other node was asked, so all changes after these versions are lost");
-    fc_catch_up_print_unheard(cli, catch_up,
-                              "warning: any newer version that only these nodes hold is lost");
+    fc_catch_up_print_unconfirmed(cli, catch_up,
+                                  "warning: any newer version that only these nodes hold is lost");
 }
 
 enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
@@ -508,7 +508,7 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s/restoring", cli->home.path);
     if (taken) {
-        fc_inventory_report(cli, takeover->inventory, takeover->owners, takeover->stolen);
+        fc_inventory_warn_unrestored(cli, takeover->inventory, takeover->owners, takeover->stolen);
         report_losses(&session, &catch_up);
     }
 

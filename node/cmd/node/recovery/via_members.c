@@ -68,8 +68,8 @@ enum fc_exit fc_members_fetch(struct fc_recovery_members *members)
         struct fc_record_file file = {0};
         if (join->addresses[i].status != FC_EXIT_OK)
             continue;
-        fetch_status =
-            fc_member_records(join->addresses[i].member, members->token_file, &file.bytes, NULL);
+        fetch_status = fc_member_fetch_records(join->addresses[i].member, members->token_file,
+                                               &file.bytes, NULL);
         if (fetch_status == FC_EXIT_OK)
             status = store_records(join->cli, &file);
         fetched = fetched || fetch_status == FC_EXIT_OK;

@@ -223,7 +223,7 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
     if (err == FC_OK)
         err = read_bootstrap(&in, &boot);
     if (err == FC_OK && !input->txt)
-        err = fc_newcomer_charters_write(cli, client, &boot);
+        err = fc_newcomer_charters_export(cli, client, &boot);
 
     enum fc_exit status;
     if (err == FC_OK)

@@ -151,7 +151,7 @@ static enum fc_exit find_or_create_governor_key(struct fc_cli *cli, const struct
     if (input->key) /* an existing key: never create one in its place */
         return fc_cli_key_path(cli, "governor", name, path);
     enum fc_exit status =
-        fc_new_node_key(cli, FC_KEY_GOVERNOR, name, input->operator.sealed, &public_key);
+        fc_new_node_ensure_key(cli, FC_KEY_GOVERNOR, name, input->operator.sealed, &public_key);
     if (status == FC_EXIT_OK)
         fc_cli_note(cli,
                     "Your governor key is the file keys/governor-%s.key, as no --key was given.",

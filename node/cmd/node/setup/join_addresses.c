@@ -89,7 +89,7 @@ static enum fc_exit read_address(struct fc_cli *cli, struct fc_join_address *add
         status = fc_member_open(cli, text, &address->member);
         if (status != FC_EXIT_OK)
             return status;
-        return fc_member_federation(address->member, &address->boot);
+        return fc_member_fetch_federation(address->member, &address->boot);
     case FC_JOIN_ENDPOINT:
         if (fc_bootfile_from_endpoint(text, &address->boot) == FC_OK)
             return FC_EXIT_OK;
@@ -293,7 +293,7 @@ static enum fc_exit fetch_peers(struct fc_cli *cli, struct fc_join_address *addr
     enum fc_err err = path ? fc_keyfile_read(path, &key) : FC_E_NOMEM;
     enum fc_exit status;
     if (err == FC_OK)
-        status = fc_member_nodes(address->member, &key.public_key, &address->boot);
+        status = fc_member_fetch_nodes(address->member, &key.public_key, &address->boot);
     else
         status = fc_cli_fail(cli, err, "%s", path);
     fc_keyfile_wipe(&key);
@@ -344,9 +344,10 @@ static enum fc_exit check_charters(struct fc_join_request *join)
         struct fc_join_address *address = &join->addresses[i];
         if (address->status != FC_EXIT_OK)
             continue;
-        if (address->kind != FC_JOIN_URL || !fc_member_charters(address->member, &address->boot))
+        if (address->kind != FC_JOIN_URL ||
+            !fc_member_fetch_charters(address->member, &address->boot))
             all_lists_current = false;
-        is_found = is_found || fc_newcomer_charters_have(&address->boot, &join->charter, &last);
+        is_found = is_found || fc_newcomer_charters_contain(&address->boot, &join->charter, &last);
         source = address->text;
     }
 

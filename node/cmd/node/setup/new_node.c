@@ -60,8 +60,8 @@ static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *p
     return status;
 }
 
-enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
-                             bool sealed, struct fc_key *public_key)
+enum fc_exit fc_new_node_ensure_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
+                                    bool sealed, struct fc_key *public_key)
 {
     char *path = NULL;
     enum fc_exit status = fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path);
@@ -111,11 +111,11 @@ enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan
      * may need a passphrase comes first, so that a failure leaves no partial identity. */
     if ((is_new_operator && !plan->recovery_elsewhere) ||
         fc_identity_has_key(&cli->home, "recovery", name))
-        status = fc_new_node_key(cli, FC_KEY_RECOVERY, name, plan->sealed, &keys->recovery);
+        status = fc_new_node_ensure_key(cli, FC_KEY_RECOVERY, name, plan->sealed, &keys->recovery);
     if (status == FC_EXIT_OK && (is_new_operator || fc_identity_has_key(&cli->home, "feed", name)))
-        status = fc_new_node_key(cli, FC_KEY_FEED, name, false, &keys->feed);
+        status = fc_new_node_ensure_key(cli, FC_KEY_FEED, name, false, &keys->feed);
     if (status == FC_EXIT_OK)
-        status = fc_new_node_key(cli, FC_KEY_NODE, "", false, &keys->node);
+        status = fc_new_node_ensure_key(cli, FC_KEY_NODE, "", false, &keys->node);
     if (status != FC_EXIT_OK)
         return status;
     return write_config(cli, plan);

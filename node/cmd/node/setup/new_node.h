@@ -31,7 +31,7 @@ enum fc_exit fc_new_node_make(struct fc_cli *cli, const struct fc_new_node *plan
 
 /* Gets the public half of a key in keys/, creating the key unless it exists. A `sealed` key is
  * protected with a passphrase. */
-enum fc_exit fc_new_node_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
-                             bool sealed, struct fc_key *public_key);
+enum fc_exit fc_new_node_ensure_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
+                                    bool sealed, struct fc_key *public_key);
 
 #endif

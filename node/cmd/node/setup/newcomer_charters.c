@@ -4,8 +4,8 @@
 
 #include "node/state/access/privacy_state.h"
 
-enum fc_err fc_newcomer_charters_write(struct fc_cli *cli, struct fc_client *client,
-                                       struct fc_bootfile *boot)
+enum fc_err fc_newcomer_charters_export(struct fc_cli *cli, struct fc_client *client,
+                                        struct fc_bootfile *boot)
 {
     struct fc_privacy_state privacy;
     enum fc_err err = FC_OK;
@@ -25,8 +25,8 @@ enum fc_err fc_newcomer_charters_write(struct fc_cli *cli, struct fc_client *cli
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_hash *charter,
-                               struct fc_hash *last)
+bool fc_newcomer_charters_contain(const struct fc_bootfile *boot, const struct fc_hash *charter,
+                                  struct fc_hash *last)
 {
     struct fc_unpack in;
     struct fc_record record;

@@ -16,13 +16,13 @@
 #include "node/state/config/bootfile.h"
 
 /* Adds this node's charters and privacy rule to a bootstrap file. Returns the client's errors. */
-FC_MUST_USE enum fc_err fc_newcomer_charters_write(struct fc_cli *cli, struct fc_client *client,
-                                                   struct fc_bootfile *boot);
+FC_MUST_USE enum fc_err fc_newcomer_charters_export(struct fc_cli *cli, struct fc_client *client,
+                                                    struct fc_bootfile *boot);
 
 /* Whether `boot` contains the charter with this hash. If it does not, `*last` is the hash of the
  * latest charter in `boot`. */
-bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_hash *charter,
-                               struct fc_hash *last);
+bool fc_newcomer_charters_contain(const struct fc_bootfile *boot, const struct fc_hash *charter,
+                                  struct fc_hash *last);
 
 /* Adds the charters and the privacy rule in `boot` to this home, which must have a store. `source`
  * names the member in messages. `confirmed` means that the user gave a charter's hash; if not, the

@@ -302,7 +302,7 @@ static enum fc_err put_member(struct fc_roster *roster, const struct fc_hash *pr
                               const struct fc_restricted_group *group, const struct fc_hash *id,
                               struct fc_buf *out)
 {
-    const struct fc_restricted_member *listed = fc_roster_member(group, id);
+    const struct fc_restricted_member *listed = fc_roster_find_group_member(group, id);
     struct fc_participant member;
     enum fc_reader_state state;
     struct fc_key key;

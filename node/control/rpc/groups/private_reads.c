@@ -270,7 +270,7 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
     /* Bring the reader's views up to date. A running node, which has a `core`, limits the time for
      * that so as not to block its event loop. */
     uint64_t deadline_us = call->service->core ? fc_clock_mono_us() + PREPARE_US : UINT64_MAX;
-    err = fc_private_views_prepare(views, &reader, deadline_us);
+    err = fc_private_views_catch_up_participant(views, &reader, deadline_us);
     if (err == FC_OK)
         err = fc_private_snapshot_begin(views, call->replica, &reader, 1, &snapshot);
     if (err != FC_OK) {

@@ -59,7 +59,7 @@ static enum fc_err check_provider(struct survey *survey, const struct fc_hash *p
     const struct fc_keyfile *key = fc_key_set_find(&survey->feed_keys, &certificate->feed_key);
     bool is_sealed = key && key->sealed, can_sign = key && !is_sealed;
     enum fc_err err = fc_group_owner_open(survey->context, participant, &owner);
-    bool can_decrypt = owner.has_key && owner.index_err != FC_E_DENIED;
+    bool can_decrypt = owner.has_secret_key && owner.index_err != FC_E_DENIED;
 
     const bool has_a_key_here = key || can_decrypt;
     const bool can_update = can_sign && can_decrypt;

@@ -11,7 +11,7 @@ void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
     for (size_t i = 0; i < 4; i++) {
         const char *text = sides[i], *comma = strchr(text, ',');
         numbers[i] =
-            comma ? fc_xml_format(map, "%.*s.%s", (int)(comma - text), text, comma + 1) : text;
+            comma ? fc_xml_sprintf(map, "%.*s.%s", (int)(comma - text), text, comma + 1) : text;
     }
     fc_xml_add_box(map, &place, numbers);
 }
@@ -31,11 +31,11 @@ static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
         if (!dimensions[0])
             dimensions = fc_xml_text(at, "@srsDimension");
     }
-    const char *gml = fc_xml_format(map, "<posList srsName='%s' srsDimension='%s'>%s</posList>",
-                                    system[0] ? system : "CRS84", dimensions, positions);
+    const char *gml = fc_xml_sprintf(map, "<posList srsName='%s' srsDimension='%s'>%s</posList>",
+                                     system[0] ? system : "CRS84", dimensions, positions);
     if (fc_bbox_parse(fc_span_str(gml), &box))
         fc_xml_add_typed(map, &place, FC_DCAT "bbox",
-                         fc_xml_format(map, "%s", fc_bbox_wkt(&box).text),
+                         fc_xml_sprintf(map, "%s", fc_bbox_wkt(&box).text),
                          "http://www.opengis.net/ont/geosparql#wktLiteral");
     else
         (void)fc_rdf_diagnostics_add(map->diagnostics, FC_RDF_DIAGNOSTIC_LEFT_OUT,

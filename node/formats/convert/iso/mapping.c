@@ -42,7 +42,7 @@ static void add_identifier(struct fc_xml_map *map, struct fc_xml_subject *subjec
     const char *href = fc_iso_href(fc_xml_first(node, "code"));
     if (code[0] && fc_xml_is_url(space) && !fc_xml_is_url(code)) {
         const char *separator = strchr("/#=:", space[strlen(space) - 1]) ? "" : "/";
-        code = fc_xml_format(map, "%s%s%s", space, separator, code);
+        code = fc_xml_sprintf(map, "%s%s%s", space, separator, code);
     }
     fc_xml_add_text(map, subject, rule->property, code[0] ? code : href, NULL);
 }
@@ -68,7 +68,7 @@ static void add_status(struct fc_xml_map *map, struct fc_xml_subject *subject,
     for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++) {
         if (strcasecmp(fc_iso_value(node), statuses[i][0]) == 0) {
             fc_xml_add_iri(map, subject, rule->property,
-                           fc_xml_format(map, "%s%s", rule->type, statuses[i][1]));
+                           fc_xml_sprintf(map, "%s%s", rule->type, statuses[i][1]));
         }
     }
 }
@@ -88,7 +88,7 @@ static void add_reference_system(struct fc_xml_map *map, struct fc_xml_subject *
     } else if (epsg && digits >= 4) {
         fc_xml_add_iri(
             map, subject, rule->property,
-            fc_xml_format(map, "http://www.opengis.net/def/crs/EPSG/0/%.*s", digits, number));
+            fc_xml_sprintf(map, "http://www.opengis.net/def/crs/EPSG/0/%.*s", digits, number));
     } else {
         fc_xml_add_text(map, &named, FC_DCT "title", code, NULL);
     }
@@ -109,7 +109,8 @@ static void add_scale(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     if (node->text[0])
-        fc_xml_add_text(map, subject, rule->property, fc_xml_format(map, "1:%s", node->text), NULL);
+        fc_xml_add_text(map, subject, rule->property, fc_xml_sprintf(map, "1:%s", node->text),
+                        NULL);
 }
 
 #define DATA_THEME "http://publications.europa.eu/resource/authority/data-theme/"
@@ -190,7 +191,7 @@ static void add_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
         const char *in_gemet = strstr(concept, "/inspire-theme/");
         if (in_gemet && strlen(in_gemet) == strlen("/inspire-theme/xx")) {
             fc_xml_add_iri(map, subject, FC_DCAT "theme",
-                           fc_xml_format(map, FC_ISO_INSPIRE "theme%s", strrchr(concept, '/')));
+                           fc_xml_sprintf(map, FC_ISO_INSPIRE "theme%s", strrchr(concept, '/')));
         }
 
         /* Without a link to INSPIRE, recognise a theme by its name in any language. */
@@ -199,7 +200,7 @@ static void add_keywords(struct fc_xml_map *map, struct fc_xml_subject *subject,
             const char *theme = find_inspire_theme((*name)->text);
             if (theme) {
                 fc_xml_add_iri(map, subject, FC_DCAT "theme",
-                               fc_xml_format(map, FC_ISO_INSPIRE "theme/%s", theme));
+                               fc_xml_sprintf(map, FC_ISO_INSPIRE "theme/%s", theme));
             }
         }
     }
@@ -213,10 +214,10 @@ static void add_topic(struct fc_xml_map *map, struct fc_xml_subject *subject,
     for (size_t i = 0; i < sizeof topics / sizeof topics[0]; i++) {
         if (strcasecmp(topic, topics[i][0]) == 0) {
             fc_xml_add_iri(map, subject, rule->property,
-                           fc_xml_format(map, FC_ISO_INSPIRE "metadata-codelist/TopicCategory/%s",
-                                         topics[i][0]));
+                           fc_xml_sprintf(map, FC_ISO_INSPIRE "metadata-codelist/TopicCategory/%s",
+                                          topics[i][0]));
             fc_xml_add_iri(map, subject, FC_DCAT "theme",
-                           fc_xml_format(map, DATA_THEME "%s", topics[i][1]));
+                           fc_xml_sprintf(map, DATA_THEME "%s", topics[i][1]));
             return;
         }
     }

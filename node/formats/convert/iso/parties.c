@@ -61,7 +61,7 @@ static void add_mail(struct fc_xml_map *map, struct fc_xml_subject *subject,
         size_t len = strcspn(text, " \t\r\n,;<>");
         if (memchr(text, '@', len)) {
             fc_xml_add_iri(map, subject, rule->property,
-                           fc_xml_format(map, "mailto:%.*s", (int)len, text));
+                           fc_xml_sprintf(map, "mailto:%.*s", (int)len, text));
         }
         text += len;
         if (*text) /* the separator */

@@ -48,11 +48,11 @@ static void add_original(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const struct fc_iso_origin *origin = record->origin;
     const char *url = fc_iso_value_at(record->root, "metadataLinkage/*/linkage");
     if (origin->service && id[0]) {
-        url = fc_xml_format(map,
-                            "%s?service=CSW&version=2.0.2&request=GetRecordById"
-                            "&elementSetName=full&outputSchema=%s&id=%s",
-                            origin->service, fc_xml_escape(map, origin->schema, true),
-                            fc_xml_escape(map, id, true));
+        url = fc_xml_sprintf(map,
+                             "%s?service=CSW&version=2.0.2&request=GetRecordById"
+                             "&elementSetName=full&outputSchema=%s&id=%s",
+                             origin->service, fc_xml_escape(map, origin->schema, true),
+                             fc_xml_escape(map, id, true));
     }
     if (fc_xml_is_url(url)) {
         fc_xml_add_iri(map, subject, FC_FOAF "isPrimaryTopicOf", url);
@@ -104,7 +104,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
         problem = "skipped: the record has no identificationInfo";
     else if (key && !origin->key && (strlen(key) > KEY_BYTES || !fc_rdf_iri_ok(fc_span_str(key))))
         problem = "skipped: the record's identifier is too long or not valid";
-    else if (!key || !fc_xml_is_repeated(&map, key))
+    else if (!key || !fc_xml_test_and_mark_key(&map, key))
         describe_record(&map, key, id, dublin_core);
     else if (!origin->service) /* pages of a service may overlap */
         problem = "skipped: an earlier record has the same identifier";

@@ -58,7 +58,7 @@ static void add_endpoint(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_add_iri(map, subject, FC_DCAT "endpointDescription", url);
     /* MapServer needs its "map" parameter to find the service, so that query stays. */
     if (request[0] && !fc_iso_parameter(map, url, "map")[0])
-        url = fc_xml_format(map, "%.*s", (int)strcspn(url, "?"), url);
+        url = fc_xml_sprintf(map, "%.*s", (int)strcspn(url, "?"), url);
     fc_xml_add_iri(map, subject, FC_DCAT "endpointURL", url);
 }
 
@@ -103,9 +103,9 @@ static const char *file_format_of(struct fc_xml_map *map, const char *url, const
 {
     const char *format = fc_xml_file_format(url), *value = strrchr(url, '=');
     if (!format && value && !strstr(value, "://") && !strchr(url, '#'))
-        format = fc_xml_file_format(fc_xml_format(map, "/%s", value + 1));
+        format = fc_xml_file_format(fc_xml_sprintf(map, "/%s", value + 1));
     if (!format && !strpbrk(name, " /"))
-        format = fc_xml_file_format(fc_xml_format(map, "/%s", name));
+        format = fc_xml_file_format(fc_xml_sprintf(map, "/%s", name));
     return format;
 }
 
@@ -157,7 +157,7 @@ static const char *detect_service(struct fc_xml_map *map, const char *protocol, 
     /* An OGC request may name its protocol only in the path, as in "/wms?request=...". */
     if (path.len > 0 && fc_iso_parameter(map, url, "request")[0])
         service =
-            service_format(fc_xml_format(map, "%.*s", (int)path.len, (const char *)path.data));
+            service_format(fc_xml_sprintf(map, "%.*s", (int)path.len, (const char *)path.data));
     if (!service && fc_span_contains(path, "/thredds/catalog"))
         return "THREDDS";
     return service;
@@ -169,7 +169,7 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const struct fc_iso_record *record = map->ctx;
     const char *url = link->url;
     if (strncasecmp(url, "www.", 4) == 0)
-        url = fc_xml_format(map, "http://%s", url);
+        url = fc_xml_sprintf(map, "http://%s", url);
     if (!is_link(url)) {
         if (url[0]) {
             (void)fc_rdf_diagnostics_add(map->diagnostics, FC_RDF_DIAGNOSTIC_TEXT, fc_span_str(url),
@@ -227,7 +227,7 @@ void fc_iso_map_links(struct fc_xml_map *map, struct fc_xml_subject *subject,
         const struct fc_xml_node *protocol = fc_xml_first(*at, "protocol");
         const struct fc_iso_link link = {
             .url = fc_iso_value_at(*at, "linkage"),
-            .protocol = fc_xml_format(map, "%s %s", fc_iso_value(protocol), fc_iso_href(protocol)),
+            .protocol = fc_xml_sprintf(map, "%s %s", fc_iso_value(protocol), fc_iso_href(protocol)),
             .function = fc_iso_value_at(*at, "function"),
             .format = format,
             .title = fc_xml_first(*at, "name"),

@@ -84,7 +84,7 @@ const char *fc_iso_parameter(struct fc_xml_map *map, const char *url, const char
             enum fc_err err =
                 fc_percent_decode(fc_span(value, strcspn(value, "&#")), true, &decoded);
             value = err == FC_OK && decoded.len > 0
-                        ? fc_xml_format(map, "%.*s", (int)decoded.len, (const char *)decoded.data)
+                        ? fc_xml_sprintf(map, "%.*s", (int)decoded.len, (const char *)decoded.data)
                         : "";
             fc_buf_finish(&decoded);
             return value;
@@ -100,15 +100,15 @@ const char *fc_iso_key(struct fc_xml_map *map, const char *id)
     if (!id[0])
         return NULL;
     if (fc_ascii_is_uuid(id))
-        return fc_xml_format(map, "urn:uuid:%s", id);
+        return fc_xml_sprintf(map, "urn:uuid:%s", id);
     /* A URN or URL is used as it is, unless it is in fedcat's own namespace. record.h describes the
      * other forms. */
     bool urn = fc_ascii_begins(text, "urn:") && !fc_ascii_begins(text, "urn:fedcat:");
     if ((urn || fc_xml_is_url(id)) && fc_iri_ok(id))
         return id;
     id = fc_xml_escape(map, id, true);
-    return service ? fc_xml_format(map, "%s#%s", service, id)
-                   : fc_xml_format(map, FC_ISO_KEY_PREFIX "%s", id);
+    return service ? fc_xml_sprintf(map, "%s#%s", service, id)
+                   : fc_xml_sprintf(map, FC_ISO_KEY_PREFIX "%s", id);
 }
 
 /* Adds a text in all its languages. If the rule has a `type`, they label a node of that class. */
@@ -136,7 +136,7 @@ void fc_iso_map_code(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *code = fc_iso_value(node);
     if (code[0]) {
         fc_xml_add_iri(map, subject, rule->property,
-                       fc_xml_format(map, "%s%s", rule->type, fc_xml_escape(map, code, true)));
+                       fc_xml_sprintf(map, "%s%s", rule->type, fc_xml_escape(map, code, true)));
     }
 }
 

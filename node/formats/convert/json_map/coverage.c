@@ -29,7 +29,7 @@ void fc_coverage_add_period(struct fc_json_map *map, fc_rdf_id dataset, const ch
         from = slash + 1;
         slash = strchr(from, '/');
     }
-    const char *start = slash ? fc_json_map_format(map, "%.*s", (int)(slash - from), from) : from;
+    const char *start = slash ? fc_json_map_sprintf(map, "%.*s", (int)(slash - from), from) : from;
     const char *end = slash ? slash + 1 : from;
     bool has_start = is_date(start), has_end = is_date(end);
     if (is_open_end(start) && is_open_end(end))
@@ -53,12 +53,12 @@ void fc_coverage_add_box(struct fc_json_map *map, fc_rdf_id location, const stru
     /* A point. The two comparisons test for equality without using == on doubles. */
     if (west >= east && west <= east && south >= north) {
         fc_json_map_add(map, location, FC_DCAT "centroid", FC_JSON_AS_GEOMETRY,
-                        fc_json_map_format(map, "POINT(%.10g %.10g)", west, south));
+                        fc_json_map_sprintf(map, "POINT(%.10g %.10g)", west, south));
         return;
     }
     const struct fc_bbox_wkt wkt = fc_bbox_wkt(box);
     fc_json_map_add(map, location, FC_DCAT "bbox", FC_JSON_AS_GEOMETRY,
-                    fc_json_map_format(map, "%s", wkt.text));
+                    fc_json_map_sprintf(map, "%s", wkt.text));
 }
 
 bool fc_coverage_add_coordinates(struct fc_json_map *map, fc_rdf_id dataset, const char *property,
@@ -83,8 +83,8 @@ bool fc_coverage_add_coordinates(struct fc_json_map *map, fc_rdf_id dataset, con
     const bool swapped = fabs(first[1]) > 91 || fabs(last[1]) > 91;
     const size_t lon = swapped ? 1 : 0;
     const size_t lat = 1 - lon;
-    text = fc_json_map_format(map, "BOX(%.10g %.10g,%.10g %.10g)", first[lon], first[lat],
-                              last[lon], last[lat]);
+    text = fc_json_map_sprintf(map, "BOX(%.10g %.10g,%.10g %.10g)", first[lon], first[lat],
+                               last[lon], last[lat]);
     if (!fc_bbox_parse(fc_span_str(text), &box))
         return false;
 

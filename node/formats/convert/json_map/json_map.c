@@ -32,8 +32,8 @@ static bool is_empty(const struct fc_json_view *value)
 static const char *scalar_text(struct fc_json_map *map, const struct fc_json_view *value)
 {
     if (value && (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL)) {
-        return fc_json_map_format(map, "%.*s", (int)value->text.len,
-                                  (const char *)value->text.data);
+        return fc_json_map_sprintf(map, "%.*s", (int)value->text.len,
+                                   (const char *)value->text.data);
     }
     return fc_json_view_text(value);
 }
@@ -84,7 +84,7 @@ static void add_text(const struct walk *walk, const char *text)
     while ((rule->flags & FC_JSON_RULE_COMMAS) && strchr(text, ',')) {
         size_t len = strcspn(text, ",");
         fc_json_map_add(walk->map, walk->subject, rule->property, rule->form,
-                        fc_json_map_format(walk->map, "%.*s", (int)len, text));
+                        fc_json_map_sprintf(walk->map, "%.*s", (int)len, text));
         text += len + 1;
     }
     fc_json_map_add(walk->map, walk->subject, rule->property, rule->form, text);
@@ -99,7 +99,7 @@ static const char *language_tag(struct fc_json_map *map, struct fc_span name)
     if (len < 2 || len > 3 || fc_ascii_eq(name, "url") || fc_ascii_eq(name, "uri"))
         return NULL;
     if (text[len])
-        text = fc_json_map_format(map, "%.*s-%s", (int)len, text, text + len + 1);
+        text = fc_json_map_sprintf(map, "%.*s-%s", (int)len, text, text + len + 1);
     return fc_rdf_language_ok(fc_span_str(text)) ? text : NULL;
 }
 
@@ -150,8 +150,8 @@ static void add_value(const struct walk *walk, const struct fc_json_view *value)
         add_geojson(walk, value);
     } else if (!object || !add_language_map(walk, value)) {
         fc_json_map_report(walk->map,
-                           fc_json_map_format(walk->map, "\"%.*s\" is not text: skipped",
-                                              (int)strcspn(rule->path, "|"), rule->path));
+                           fc_json_map_sprintf(walk->map, "\"%.*s\" is not text: skipped",
+                                               (int)strcspn(rule->path, "|"), rule->path));
     }
 }
 

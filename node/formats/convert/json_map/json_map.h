@@ -133,8 +133,8 @@ const char *fc_json_map_text(struct fc_json_map *map, const struct fc_json_view 
                              const char *path);
 
 /* Formats a string that lives as long as the record; "" after an error. */
-__attribute__((format(printf, 2, 3))) const char *fc_json_map_format(struct fc_json_map *map,
-                                                                     const char *format, ...);
+__attribute__((format(printf, 2, 3))) const char *fc_json_map_sprintf(struct fc_json_map *map,
+                                                                      const char *format, ...);
 
 /* Percent-encodes a text for use in a URL, with the same lifetime. */
 const char *fc_json_map_escape(struct fc_json_map *map, const char *text);

@@ -28,7 +28,7 @@ const struct fc_json_view *fc_json_sequence_load(struct fc_json_sequence *sequen
 void fc_json_sequence_add_total(struct fc_json_map *map, uint64_t total)
 {
     fc_json_map_add(map, fc_json_map_node(map, NULL), FC_HYDRA "totalItems", FC_JSON_AS_COUNT,
-                    fc_json_map_format(map, "%" PRIu64, total));
+                    fc_json_map_sprintf(map, "%" PRIu64, total));
 }
 
 /* Returns the length of the array or object at the start of the text, or 0 if it is malformed. */

@@ -22,7 +22,7 @@ enum fc_err fc_json_map_finish(struct fc_json_map *map)
     return map->err;
 }
 
-const char *fc_json_map_format(struct fc_json_map *map, const char *format, ...)
+const char *fc_json_map_sprintf(struct fc_json_map *map, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
@@ -46,7 +46,7 @@ const char *fc_json_map_escape(struct fc_json_map *map, const char *text)
     fc_buf_append(&escaped, "", 1);
     if (escaped.failed)
         map->err = FC_E_NOMEM;
-    text = escaped.failed ? "" : fc_json_map_format(map, "%s", (const char *)escaped.data);
+    text = escaped.failed ? "" : fc_json_map_sprintf(map, "%s", (const char *)escaped.data);
     fc_buf_finish(&escaped);
     return text;
 }
@@ -64,14 +64,14 @@ const struct fc_json_view *fc_json_map_load(struct fc_json_map *map, struct fc_s
     const struct fc_json_view *record = NULL;
     struct fc_error error;
     fc_arena_clear(&map->arena);
-    map->record = fc_json_map_format(map, "%s", place);
+    map->record = fc_json_map_sprintf(map, "%s", place);
     if (!ensure_graph(map))
         return NULL;
     enum fc_err err = fc_json_view_load(&map->arena, text, false, &record, &error);
     if (err == FC_E_NOMEM)
         map->err = err;
     else if (err != FC_OK)
-        fc_json_map_report(map, fc_json_map_format(map, "the record is skipped: %s", error.text));
+        fc_json_map_report(map, fc_json_map_sprintf(map, "the record is skipped: %s", error.text));
     else if (!fc_json_view_is_object(record))
         fc_json_map_report(map, "the record is skipped: it is not a JSON object");
     else
@@ -117,8 +117,8 @@ void fc_json_map_add_term(struct fc_json_map *map, fc_rdf_id subject, const char
     bool fits = value->text.len + value->datatype.len + value->language.len < FC_RDF_TERM_BYTES_MAX;
     enum fc_err err = fits ? fc_rdf_intern(map->catalogue->rdf, value, &object) : FC_E_FORMAT;
     if (err == FC_E_FORMAT) {
-        fc_json_map_report(map, fc_json_map_format(map, "a value of <%s> is skipped: it is %s",
-                                                   property, fits ? "invalid" : "over 1 MiB"));
+        fc_json_map_report(map, fc_json_map_sprintf(map, "a value of <%s> is skipped: it is %s",
+                                                    property, fits ? "invalid" : "over 1 MiB"));
         return;
     }
     map->err = err;

@@ -38,8 +38,8 @@ static void report_value(const struct target *target, const char *text, const ch
     while (name > target->property && name[-1] != '/' && name[-1] != '#')
         name--;
     int len = (int)fc_utf8_fit(fc_span_str(text), 60);
-    fc_json_map_report(target->map,
-                       fc_json_map_format(target->map, "%s \"%.*s\" %s", name, len, text, problem));
+    fc_json_map_report(
+        target->map, fc_json_map_sprintf(target->map, "%s \"%.*s\" %s", name, len, text, problem));
 }
 
 /* Adds a text as an IRI. It may lack its scheme, or be relative if it starts with "/", "." or
@@ -73,7 +73,7 @@ static void add_mailto(const struct target *target, const char *text)
     for (text += strspn(text, " ,;"); *text; text += strspn(text, " ,;")) {
         size_t len = strcspn(text, ",;");
         const struct fc_span address = fc_ascii_trim(fc_span(text, len));
-        const char *iri = fc_json_map_format(target->map, "mailto:%.*s", (int)address.len, text);
+        const char *iri = fc_json_map_sprintf(target->map, "mailto:%.*s", (int)address.len, text);
         if (strchr(iri, '@') && !strchr(iri, ' '))
             add_iri(target, iri);
         else
@@ -139,7 +139,7 @@ static void add_theme(const struct target *target, const char *text)
         char upper[16] = "";
         for (size_t i = 0; code[i] && i + 1 < sizeof upper; i++)
             upper[i] = (char)(fc_ascii_letter((uint8_t)code[i]) ? code[i] & ~0x20 : code[i]);
-        add_iri(target, fc_json_map_format(target->map, THEMES "%s", upper));
+        add_iri(target, fc_json_map_sprintf(target->map, THEMES "%s", upper));
     } else {
         const struct target keyword = {target->map, target->subject, FC_DCAT "keyword"};
         add_literal(&keyword, text, "", target->map->language);
@@ -232,6 +232,6 @@ void fc_json_map_add(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     if (len == 0)
         return;
     if (text[len] != '\0') /* copy it without its trailing white space */
-        text = fc_json_map_format(map, "%.*s", (int)len, text);
+        text = fc_json_map_sprintf(map, "%.*s", (int)len, text);
     add_form(&target, form, text);
 }

@@ -24,7 +24,7 @@ static void *allocate(struct fc_xml_map *map, size_t bytes)
     return memory;
 }
 
-const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)
+const char *fc_xml_sprintf(struct fc_xml_map *map, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
@@ -126,7 +126,7 @@ static bool add_subject(struct fc_xml_map *map, struct fc_xml_subject *subject)
 {
     char label[24];
     /* The term count grows with each new term, so it makes a blank node's label unique. */
-    fc_rdf_format(label, sizeof label, "xml/%u", fc_rdf_term_count(map->rdf));
+    fc_rdf_snprintf(label, sizeof label, "xml/%u", fc_rdf_term_count(map->rdf));
     const struct fc_rdf_term term = subject->iri ? fc_rdf_iri(subject->iri) : fc_rdf_blank(label);
     subject->added = intern(map, &term, &subject->id);
     if (subject->added)
@@ -190,7 +190,7 @@ void fc_xml_add_date(struct fc_xml_map *map, struct fc_xml_subject *subject, con
         datatype = date.precision == FC_DATE_TIME ? FC_XSD "dateTime" : FC_XSD "date";
     } else if (fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date)) {
         if (date.precision == FC_DATE_DAY)
-            text = fc_xml_format(map, "%04u-%02u-%02u", date.year, date.month, date.day);
+            text = fc_xml_sprintf(map, "%04u-%02u-%02u", date.year, date.month, date.day);
         static const char *const by_precision[] = {FC_XSD "gYear", FC_XSD "gYearMonth",
                                                    FC_XSD "date", NULL};
         datatype = by_precision[date.precision];
@@ -233,7 +233,7 @@ const char *fc_xml_file_format(const char *url)
 
 /* The mark must outlast the map, which serves only one record. So it is kept in the graph's table
  * of terms, as a blank node "described/<id of the key>" that no statement uses. */
-bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key)
+bool fc_xml_test_and_mark_key(struct fc_xml_map *map, const char *key)
 {
     char label[24];
     fc_rdf_id id;
@@ -241,7 +241,7 @@ bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key)
         map->err = fc_rdf_intern_iri(map->rdf, key, &id);
     if (map->err != FC_OK)
         return false;
-    fc_rdf_format(label, sizeof label, "described/%u", id);
+    fc_rdf_snprintf(label, sizeof label, "described/%u", id);
     const struct fc_rdf_term mark = fc_rdf_blank(label);
     if (fc_rdf_find(map->rdf, &mark) != FC_RDF_NONE)
         return true;
@@ -255,7 +255,7 @@ void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
     static const char wkt[] = "http://www.opengis.net/ont/geosparql#wktLiteral";
     struct fc_bbox box;
     const char *text =
-        fc_xml_format(map, "BOX(%s %s,%s %s)", sides[0], sides[1], sides[2], sides[3]);
+        fc_xml_sprintf(map, "BOX(%s %s,%s %s)", sides[0], sides[1], sides[2], sides[3]);
     /* Skip a box without a report if all four sides are empty. */
     if (!sides[0][0] && !sides[1][0] && !sides[2][0] && !sides[3][0])
         return;
@@ -264,7 +264,7 @@ void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
                                      fc_span_str("is not a bounding box in degrees: skipped"));
     } else if (strcmp(sides[0], sides[2]) == 0 && strcmp(sides[1], sides[3]) == 0) {
         fc_xml_add_typed(map, location, FC_DCAT "centroid",
-                         fc_xml_format(map, "POINT(%s %s)", sides[0], sides[1]), wkt);
+                         fc_xml_sprintf(map, "POINT(%s %s)", sides[0], sides[1]), wkt);
     } else {
         const struct fc_bbox_wkt polygon = fc_bbox_wkt(&box);
         fc_xml_add_typed(map, location, FC_DCAT "bbox", polygon.text, wkt);
@@ -299,7 +299,7 @@ void fc_xml_map_credit(struct fc_xml_map *map, struct fc_xml_subject *subject,
     /* A single name has no order to keep. The text then stays empty, and nothing is added. */
     const char *text = names[0] && names[1] ? names[0]->text : "";
     for (size_t i = 1; text[0] && names[i] && strlen(text) < CREDIT_BYTES_MAX; i++)
-        text = fc_xml_format(map, "%s; %s", text, names[i]->text);
+        text = fc_xml_sprintf(map, "%s; %s", text, names[i]->text);
     fc_xml_add_text(map, subject, "http://schema.org/creditText", text, NULL);
 }
 

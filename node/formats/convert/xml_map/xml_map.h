@@ -115,7 +115,7 @@ fc_xml_callback fc_xml_map_titles;
 fc_xml_callback fc_xml_map_credit;
 
 /* Marks a key as described in this graph, and returns whether it was marked before. */
-bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key);
+bool fc_xml_test_and_mark_key(struct fc_xml_map *map, const char *key);
 
 /* Returns the code of a file format, such as "CSV", from the extension in a URL's path. Returns
  * NULL for a web page or an unknown extension. */
@@ -123,7 +123,7 @@ const char *fc_xml_file_format(const char *url);
 
 /* Formats a string like printf. The results of this and the next two functions are valid until the
  * map is finished, and are empty after an error. */
-const char *fc_xml_format(struct fc_xml_map *map, const char *format, ...)
+const char *fc_xml_sprintf(struct fc_xml_map *map, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* Percent-encodes what an IRI cannot contain; with `all`, everything but unreserved characters. */

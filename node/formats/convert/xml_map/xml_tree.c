@@ -99,7 +99,7 @@ static enum fc_err end_record(struct reader *reader)
     reader->number++;
     if (reader->too_large) {
         char place[40];
-        fc_rdf_format(place, sizeof place, "record %llu", (unsigned long long)reader->number);
+        fc_rdf_snprintf(place, sizeof place, "record %llu", (unsigned long long)reader->number);
         (void)fc_rdf_diagnostics_add(reader->diagnostics, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_span_str(place),
                                      fc_span_str("skipped: it is too large or too deeply nested"));

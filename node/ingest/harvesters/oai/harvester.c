@@ -43,8 +43,8 @@ static enum fc_source_page_impact missing_page_impact(const char *url)
 
 static enum fc_err report_next_urls(const struct fc_source_page *page, struct fc_error *error)
 {
-    struct fc_oai_step step;
-    enum fc_err err = fc_oai_step(page, &step, error);
+    struct fc_oai_plan step;
+    enum fc_err err = fc_oai_plan(page, &step, error);
     if (err == FC_OK && step.sets_url[0])
         page->link_sink->add(page->link_sink->ctx, step.sets_url);
     if (err == FC_OK && step.next_url[0])
@@ -56,8 +56,9 @@ static enum fc_err report_next_urls(const struct fc_source_page *page, struct fc
  * repository that reports deletions, which request.h marks with "#history" in the page's URL. */
 static bool is_immutable(const struct fc_source_page *page)
 {
-    struct fc_oai_step step;
-    return strstr(page->url, "#history") && fc_oai_step(page, &step, NULL) == FC_OK && step.final;
+    struct fc_oai_plan step;
+    return strstr(page->url, "#history") && fc_oai_plan(page, &step, NULL) == FC_OK &&
+           step.is_immutable;
 }
 
 struct reader {
@@ -80,7 +81,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
 {
     if (page->link_sink)
         return report_next_urls(page, error);
-    struct fc_oai_step step = {.use_records = true};
+    struct fc_oai_plan step = {.use_records = true};
     struct reader reader = {catalogue, &step.request, 0};
     struct fc_oai_response response = {.ctx = &reader, .record = store_record};
     struct fc_error parse_error = {0};
@@ -89,13 +90,13 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     const bool has_token = fc_oai_parameter(page->url, "resumptionToken").len > 0;
 
     /* Some pages' records must be ignored, such as those in a metadata format that was tried and
-     * rejected. fc_oai_step tells which, but parses the page once more. It is skipped for the
+     * rejected. fc_oai_plan tells which, but parses the page once more. It is skipped for the
      * common case, whose records are always used: a later page of ListRecords, with no fallback
      * formats left to try. */
     if (err == FC_OK &&
         (!has_token || step.request.is_source_url || step.request.fallback_formats[0] ||
-         !fc_oai_request_is(&step.request, "ListRecords")))
-        err = fc_oai_step(page, &step, error);
+         !fc_oai_request_has_verb(&step.request, "ListRecords")))
+        err = fc_oai_plan(page, &step, error);
     if (err != FC_OK)
         return err;
 

@@ -81,8 +81,8 @@ enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_o
     char fallback_id[FC_OAI_TEXT_BYTES];
     struct fc_span token = fc_oai_parameter(request->url, "resumptionToken");
     /* A record without an identifier is named after its position. */
-    fc_rdf_format(fallback_id, sizeof fallback_id, "record-%" PRIu64 "-of-page-%.*s", number,
-                  (int)token.len, (const char *)token.data);
+    fc_rdf_snprintf(fallback_id, sizeof fallback_id, "record-%" PRIu64 "-of-page-%.*s", number,
+                    (int)token.len, (const char *)token.data);
     fc_oai_key(&key, request->url, record->id[0] ? record->id : fallback_id);
     enum fc_err err = fc_buf_check(&key);
     if (err == FC_OK)
@@ -131,7 +131,7 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
     const char *text = (const char *)version.data;
     size_t len = strcspn(text, "\n");
     /* The URL lies between the two letters and the newline. */
-    fc_rdf_format(url, sizeof url, "%.*s", (int)len - 2, text + 2);
+    fc_rdf_snprintf(url, sizeof url, "%.*s", (int)len - 2, text + 2);
 
     if (text[0] == LIVE) {
         return fc_oai_record_add(catalogue, key, url,

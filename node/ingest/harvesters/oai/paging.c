@@ -25,14 +25,14 @@ enum { DAY_MS = 24 * 60 * 60 * 1000 };
 static const char empty_set_marker[] = "empty";
 
 struct planner {
-    struct fc_oai_step *step;
+    struct fc_oai_plan *step;
     struct fc_oai_request next; /* the state for the next request */
     struct fc_catalogue sample; /* the page's converted records, while the format is on trial */
     uint64_t live_records;      /* how many of those records are not deleted */
     struct fc_error *error;
 };
 
-static bool has_error(const struct fc_oai_step *step, const char *code)
+static bool has_error(const struct fc_oai_plan *step, const char *code)
 {
     return strcmp(step->response.error, code) == 0;
 }
@@ -47,7 +47,7 @@ static enum fc_err report_error(struct planner *planner)
     const struct fc_oai_response *response = &planner->step->response;
     const struct fc_oai_request *request = &planner->step->request;
     bool stale = has_error(planner->step, "badResumptionToken");
-    bool set = !stale && planner->step->set[0] && fc_oai_request_is(request, "ListRecords");
+    bool set = !stale && planner->step->set[0] && fc_oai_request_has_verb(request, "ListRecords");
     return fc_error_set(planner->error, stale ? FC_E_STALE : FC_E_FORMAT,
                         "the repository reports %s%s%s%s%s%s", response->error,
                         set ? " for the set " : "", set ? planner->step->set : "",
@@ -69,7 +69,7 @@ static enum fc_err try_next_format(struct planner *planner)
 {
     char *fallbacks = planner->next.fallback_formats;
     size_t len = strcspn(fallbacks, ";");
-    fc_rdf_format(planner->next.format, sizeof planner->next.format, "%.*s", (int)len, fallbacks);
+    fc_rdf_snprintf(planner->next.format, sizeof planner->next.format, "%.*s", (int)len, fallbacks);
     if (fallbacks[len] == ';')
         len++;
     memmove(fallbacks, fallbacks + len, strlen(fallbacks + len) + 1);
@@ -88,9 +88,9 @@ static enum fc_err choose_format(struct planner *planner)
          * ";oai_dc". */
         if (prefix[0] &&
             len + strlen(prefix) + sizeof ";;oai_dc" <= sizeof planner->next.fallback_formats) {
-            fc_rdf_format(planner->next.fallback_formats + len,
-                          sizeof planner->next.fallback_formats - len, "%s%s", len > 0 ? ";" : "",
-                          prefix);
+            fc_rdf_snprintf(planner->next.fallback_formats + len,
+                            sizeof planner->next.fallback_formats - len, "%s%s", len > 0 ? ";" : "",
+                            prefix);
         }
     }
     return try_next_format(planner);
@@ -115,7 +115,7 @@ static enum fc_err add_to_sample(void *ctx, const struct fc_oai_record *record)
  * datasets, so leaving such a format after a temporary error would change all keys. */
 static enum fc_err assess_format(struct planner *planner, bool *should_fall_back)
 {
-    const struct fc_oai_step *step = planner->step;
+    const struct fc_oai_plan *step = planner->step;
     /* The RDF formats come first in enum fc_oai_format. */
     bool rdf = fc_oai_format_of(step->request.format, "") <= FC_OAI_RDF;
     if (planner->live_records == 0) {
@@ -138,7 +138,7 @@ static enum fc_err assess_format(struct planner *planner, bool *should_fall_back
  * an unknown set like an empty one, or ignore it. */
 static void request_sets_if_unconfirmed(struct planner *planner)
 {
-    struct fc_oai_step *step = planner->step;
+    struct fc_oai_plan *step = planner->step;
     struct fc_oai_request request = {.url = step->request.url};
     memcpy(request.selection, step->request.selection, sizeof request.selection);
     if (step->response.records == 0)
@@ -151,7 +151,7 @@ static void request_sets_if_unconfirmed(struct planner *planner)
  * the set had no records, and otherwise a warning. */
 static enum fc_err follow_sets(struct planner *planner)
 {
-    struct fc_oai_step *step = planner->step;
+    struct fc_oai_plan *step = planner->step;
     /* The search ends if the set was found, or if an error leaves the question open. The error
      * noSetHierarchy is a definite answer: the repository has no sets. */
     if (step->response.has_set || (step->response.error[0] && !has_error(step, "noSetHierarchy")))
@@ -198,7 +198,7 @@ static void day_before(const char *date, char out[FC_OAI_DAY_BYTES])
     uint64_t ms;
     char text[FC_DATE_TEXT_BYTES];
     if (fc_time_read(date, &ms) && ms > DAY_MS)
-        fc_rdf_format(out, FC_OAI_DAY_BYTES, "%.10s", fc_date_text(ms - DAY_MS, text));
+        fc_rdf_snprintf(out, FC_OAI_DAY_BYTES, "%.10s", fc_date_text(ms - DAY_MS, text));
 }
 
 /* Whether this list leads to one with a later start day. That one will bring all further changes,
@@ -213,7 +213,7 @@ static bool has_later_list(const struct fc_oai_request *request)
  * says that this page was requested with a resumption token. */
 static enum fc_err follow_list(struct planner *planner, bool continued)
 {
-    struct fc_oai_step *step = planner->step;
+    struct fc_oai_plan *step = planner->step;
     const struct fc_oai_response *response = &step->response;
     /* Some servers end a list with the token "0", like CSW's nextRecord. It could also be a real
      * token, so it ends the list only for a server that needs its arguments repeated, or if this
@@ -227,7 +227,7 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
     step->use_records = true;
     /* An empty first page is never final. The chain of lists ends there, so the next harvest must
      * request that page again to see new changes. */
-    step->final = has_later_list(&planner->next) && (continued || response->records > 0);
+    step->is_immutable = has_later_list(&planner->next) && (continued || response->records > 0);
     if (!ended) {
         enum fc_err err = request_next(planner, "ListRecords", response->token);
         if (err == FC_OK && strcmp(step->next_url, step->request.url) == 0)
@@ -249,7 +249,7 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
 /* Handles a response to ListRecords. */
 static enum fc_err follow_records(struct planner *planner)
 {
-    struct fc_oai_step *step = planner->step;
+    struct fc_oai_plan *step = planner->step;
     struct fc_span token = fc_oai_parameter(step->request.url, "resumptionToken");
     bool should_fall_back = false;
     enum fc_err err =
@@ -258,7 +258,7 @@ static enum fc_err follow_records(struct planner *planner)
         /* If the page's records showed the format to be useless, a history keeps the page, so that
          * later harvests make the same choice. A mere refusal may be temporary, and is requested
          * again. */
-        step->final = step->request.history && planner->live_records > 0;
+        step->is_immutable = step->request.history && planner->live_records > 0;
         if (err != FC_OK)
             return err;
         return try_next_format(planner);
@@ -267,7 +267,7 @@ static enum fc_err follow_records(struct planner *planner)
     if (has_error(step, "badArgument")) {
         /* A refused token is a link in the middle of a list, so this page is final if the list's
          * other pages are. */
-        step->final = token.len > 0 && has_later_list(&step->request);
+        step->is_immutable = token.len > 0 && has_later_list(&step->request);
         return retry_with_workaround(planner, token);
     }
     if (step->response.error[0] && !has_error(step, "noRecordsMatch"))
@@ -284,7 +284,7 @@ static enum fc_err follow_records(struct planner *planner)
 
 static enum fc_err plan_next_request(struct planner *planner)
 {
-    struct fc_oai_step *step = planner->step;
+    struct fc_oai_plan *step = planner->step;
     const struct fc_oai_request *request = &step->request;
     /* The operator's URL has no verb, yet it returned records. So it points to a response that was
      * saved as a file. */
@@ -294,13 +294,13 @@ static enum fc_err plan_next_request(struct planner *planner)
     }
     if (request->is_source_url && strcmp(step->response.verb, "Identify") != 0)
         return request_next(planner, "Identify", "");
-    if (fc_oai_request_is(request, "ListRecords") && !request->is_source_url)
+    if (fc_oai_request_has_verb(request, "ListRecords") && !request->is_source_url)
         return follow_records(planner);
-    if (fc_oai_request_is(request, "ListSets"))
+    if (fc_oai_request_has_verb(request, "ListSets"))
         return follow_sets(planner);
     if (step->response.error[0])
         return report_error(planner);
-    if (fc_oai_request_is(request, "ListMetadataFormats"))
+    if (fc_oai_request_has_verb(request, "ListMetadataFormats"))
         return choose_format(planner);
 
     /* This is the response to Identify. A selection by date rules out a history, because changes
@@ -311,17 +311,17 @@ static enum fc_err plan_next_request(struct planner *planner)
     return request_next(planner, request->format[0] ? "ListRecords" : "ListMetadataFormats", "");
 }
 
-static void decode_set(struct fc_oai_step *step)
+static void decode_set(struct fc_oai_plan *step)
 {
     struct fc_buf decoded = {0};
     struct fc_span set = fc_oai_parameter(step->request.selection, "set");
     if (set.len > 0 && fc_percent_decode(set, true, &decoded) == FC_OK)
         set = fc_buf_span(&decoded);
-    fc_rdf_format(step->set, sizeof step->set, "%.*s", (int)set.len, (const char *)set.data);
+    fc_rdf_snprintf(step->set, sizeof step->set, "%.*s", (int)set.len, (const char *)set.data);
     fc_buf_finish(&decoded);
 }
 
-enum fc_err fc_oai_step(const struct fc_source_page *page, struct fc_oai_step *step,
+enum fc_err fc_oai_plan(const struct fc_source_page *page, struct fc_oai_plan *step,
                         struct fc_error *error)
 {
     struct planner planner = {.step = step, .error = error};

@@ -37,7 +37,7 @@ static enum fc_oai_format format_of(struct fc_span metadata)
 void fc_oai_record_skip(struct fc_catalogue *catalogue, const char *key, const char *why)
 {
     char text[300];
-    fc_rdf_format(text, sizeof text, "the record is skipped: %s", why);
+    fc_rdf_snprintf(text, sizeof text, "the record is skipped: %s", why);
     /* `odds` collects the import's diagnostics. Listing the record in the inventory, even without
      * an entry, prevents the deletion of entries that were made from it earlier. */
     (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(key),

@@ -16,7 +16,7 @@ struct fc_span fc_oai_parameter(const char *url, const char *name)
     return fc_span("", 0);
 }
 
-bool fc_oai_request_is(const struct fc_oai_request *request, const char *verb)
+bool fc_oai_request_has_verb(const struct fc_oai_request *request, const char *verb)
 {
     return fc_span_eq(fc_oai_parameter(request->url, "verb"), fc_span_str(verb));
 }

@@ -35,7 +35,7 @@ void fc_oai_request_read(const char *url, struct fc_oai_request *request);
 
 /* The value of a parameter as it is written in a URL or a selection; empty if it is absent. */
 struct fc_span fc_oai_parameter(const char *url, const char *name);
-bool fc_oai_request_is(const struct fc_oai_request *request, const char *verb);
+bool fc_oai_request_has_verb(const struct fc_oai_request *request, const char *verb);
 
 /* Writes the URL of a request, including the fragment. `token` is the resumption token, or "" for
  * the start of a list. Returns false if the URL is too long. */

@@ -187,7 +187,7 @@ static void read_shape_path(struct fc_shacl_reader *reader, struct fc_shacl_shap
         struct fc_shacl_path *path = fc_shacl_reader_alloc(reader, 1, sizeof *path);
         if (path && fc_shacl_read_path(reader, node, path))
             shape->path = path;
-    } else if (fc_shacl_graph_to(&reader->graph, shape->id, reader->keywords[FC_SH_PROPERTY])
+    } else if (fc_shacl_graph_incoming(&reader->graph, shape->id, reader->keywords[FC_SH_PROPERTY])
                    .count) {
         fc_shacl_reader_reject(reader, FC_SH_PATH, "is missing, which a value of sh:property needs",
                                FC_RDF_NONE);
@@ -344,7 +344,7 @@ enum fc_err fc_shacl_compile(const struct fc_rdf *graph, const struct fc_rdf *ba
     if (err == FC_OK && background)
         err = fc_shacl_graph_index(&shapes->background, background);
     if (err == FC_OK && background)
-        err = fc_shacl_graph_invert(&shapes->background);
+        err = fc_shacl_graph_index_objects(&shapes->background);
     if (err != FC_OK) {
         fc_shacl_shapes_destroy(shapes);
         return err;

@@ -238,7 +238,7 @@ static bool read_siblings(const struct draft *draft, fc_rdf_id own_value_shape)
 {
     struct fc_shacl_reader *reader = draft->reader;
     struct fc_shacl_range parents =
-        fc_shacl_graph_to(&reader->graph, draft->shape->id, reader->keywords[FC_SH_PROPERTY]);
+        fc_shacl_graph_incoming(&reader->graph, draft->shape->id, reader->keywords[FC_SH_PROPERTY]);
     size_t capacity = 0;
     for (size_t i = 0; i < parents.count; i++)
         capacity += fc_shacl_read_all(reader, parents.triples[i].s, FC_SH_PROPERTY).count;

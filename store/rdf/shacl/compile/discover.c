@@ -51,7 +51,7 @@ static void mark_instances(struct fc_shacl_reader *reader, const char *class_iri
                                &count) != FC_OK)
         reader->failed = true;
     for (size_t i = 0; i < count; i++) {
-        struct fc_shacl_range instances = fc_shacl_graph_to(graph, classes[i], graph->type);
+        struct fc_shacl_range instances = fc_shacl_graph_incoming(graph, classes[i], graph->type);
         for (size_t k = 0; k < instances.count; k++)
             mark(reader, instances.triples[k].s);
     }
@@ -71,8 +71,10 @@ static void mark_child(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_
 static void mark_members(struct fc_shacl_reader *reader, fc_rdf_id parent, fc_rdf_id cell)
 {
     while (!reader->terms[cell].is_visited_cell) {
-        struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_first);
-        struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_rest);
+        struct fc_shacl_range first =
+            fc_shacl_graph_outgoing(&reader->graph, cell, reader->rdf_first);
+        struct fc_shacl_range rest =
+            fc_shacl_graph_outgoing(&reader->graph, cell, reader->rdf_rest);
         reader->terms[cell].is_visited_cell = true;
         /* A malformed cell or rdf:nil leaves `cell` unchanged, which ends the loop. */
         if (first.count == 1 && rest.count == 1) {

@@ -28,7 +28,7 @@ enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader, struct fc_shacl
     for (size_t i = 0; i < FC_SH_KEYWORD_COUNT; i++)
         reader->keywords[i] = fc_rdf_find_iri(rdf, keyword_iris[i]);
     reader->work_left = BASE_WORK + WORK_PER_STATEMENT * reader->graph.all.count;
-    return fc_shacl_graph_invert(&reader->graph);
+    return fc_shacl_graph_index_objects(&reader->graph);
 }
 
 void fc_shacl_reader_finish(struct fc_shacl_reader *reader)
@@ -78,7 +78,7 @@ bool fc_shacl_reader_spend(struct fc_shacl_reader *reader, int keyword, uint64_t
 struct fc_shacl_range fc_shacl_read_all(const struct fc_shacl_reader *reader, fc_rdf_id subject,
                                         int keyword)
 {
-    return fc_shacl_graph_from(&reader->graph, subject, reader->keywords[keyword]);
+    return fc_shacl_graph_outgoing(&reader->graph, subject, reader->keywords[keyword]);
 }
 
 fc_rdf_id fc_shacl_read_one(struct fc_shacl_reader *reader, fc_rdf_id subject, int keyword)
@@ -106,8 +106,8 @@ bool fc_shacl_read_flag(struct fc_shacl_reader *reader, int keyword, fc_rdf_id v
 /* Returns the rest of a list, or FC_RDF_NONE if `cell` is not a well-formed list cell. */
 static fc_rdf_id list_rest(const struct fc_shacl_reader *reader, fc_rdf_id cell)
 {
-    struct fc_shacl_range first = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_first);
-    struct fc_shacl_range rest = fc_shacl_graph_from(&reader->graph, cell, reader->rdf_rest);
+    struct fc_shacl_range first = fc_shacl_graph_outgoing(&reader->graph, cell, reader->rdf_first);
+    struct fc_shacl_range rest = fc_shacl_graph_outgoing(&reader->graph, cell, reader->rdf_rest);
     return first.count == 1 && rest.count == 1 ? rest.triples[0].o : FC_RDF_NONE;
 }
 
@@ -139,7 +139,7 @@ bool fc_shacl_read_list(struct fc_shacl_reader *reader, int keyword, fc_rdf_id h
     if (!ids)
         return false;
     for (size_t i = 0; i < count; i++) {
-        ids[i] = fc_shacl_graph_from(&reader->graph, head, reader->rdf_first).triples[0].o;
+        ids[i] = fc_shacl_graph_outgoing(&reader->graph, head, reader->rdf_first).triples[0].o;
         head = list_rest(reader, head);
     }
     *list = (struct fc_shacl_list){ids, count};
@@ -160,7 +160,7 @@ static bool read_operator(struct fc_shacl_reader *reader, fc_rdf_id node,
                      {FC_SH_ONE_OR_MORE_PATH, FC_SHACL_PATH_ONE_OR_MORE},
                      {FC_SH_ZERO_OR_ONE_PATH, FC_SHACL_PATH_ZERO_OR_ONE}};
     size_t found = 0;
-    if (fc_shacl_graph_from(&reader->graph, node, reader->rdf_first).count > 0) {
+    if (fc_shacl_graph_outgoing(&reader->graph, node, reader->rdf_first).count > 0) {
         *kind = FC_SHACL_PATH_SEQUENCE;
         return fc_shacl_read_list(reader, FC_SH_PATH, node, parts);
     }

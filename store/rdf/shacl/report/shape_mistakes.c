@@ -95,9 +95,9 @@ static void check_term(const struct finder *finder, const char *iri, const char 
         if (fc_ascii_eq(word, name) || (similar.len == 0 && is_similar(word, name)))
             similar = word;
     }
-    fc_rdf_format(line, sizeof line, "sh:%.200s is not a term of SHACL, so %s%s%.*s", name,
-                  consequence, similar.len > 0 ? ": write sh:" : "", (int)similar.len,
-                  (const char *)similar.data);
+    fc_rdf_snprintf(line, sizeof line, "sh:%.200s is not a term of SHACL, so %s%s%.*s", name,
+                    consequence, similar.len > 0 ? ": write sh:" : "", (int)similar.len,
+                    (const char *)similar.data);
     finder->report(finder->ctx, line);
 }
 
@@ -115,9 +115,10 @@ static void check_namespace(struct finder *finder, const char *iri)
         return;
 
     finder->namespace_reported = true;
-    fc_rdf_format(line, sizeof line,
-                  "<%.200s> is not in SHACL's namespace, so it is ignored: the prefix must be <%s>",
-                  iri, FC_SHACL_NS);
+    fc_rdf_snprintf(
+        line, sizeof line,
+        "<%.200s> is not in SHACL's namespace, so it is ignored: the prefix must be <%s>", iri,
+        FC_SHACL_NS);
     finder->report(finder->ctx, line);
 }
 
@@ -129,15 +130,15 @@ static void check_reference(const struct finder *finder, fc_rdf_id shape)
     (void)fc_rdf_of(finder->graph, shape, &count);
     if (count > 0)
         return;
-    fc_rdf_format(line, sizeof line,
-                  "the shape <%.300s> is used but not defined, so everything conforms to it: "
-                  "correct its name, or add the file that defines it",
-                  iri_of(finder, shape));
+    fc_rdf_snprintf(line, sizeof line,
+                    "the shape <%.300s> is used but not defined, so everything conforms to it: "
+                    "correct its name, or add the file that defines it",
+                    iri_of(finder, shape));
     finder->report(finder->ctx, line);
 }
 
-enum fc_err fc_shape_mistakes(const struct fc_rdf *graph,
-                              void (*report)(void *ctx, const char *text), void *ctx)
+enum fc_err fc_shape_mistakes_report(const struct fc_rdf *graph,
+                                     void (*report)(void *ctx, const char *text), void *ctx)
 {
     size_t count = 0, highest_id = 0;
     const struct fc_rdf_triple *all = graph ? fc_rdf_all(graph, &count) : NULL;

@@ -464,7 +464,7 @@ const char *fc_violation_severity_name(enum fc_shacl_severity severity)
     return severity == FC_SHACL_WARNING ? "warning" : "info";
 }
 
-void fc_violation_members(struct fc_json *json, const struct fc_violation *violation)
+void fc_violation_write_members(struct fc_json *json, const struct fc_violation *violation)
 {
     fc_json_text(json, "severity", fc_violation_severity_name(violation->severity));
     fc_json_text(json, "code", violation->code);
@@ -491,6 +491,6 @@ void fc_violation_members(struct fc_json *json, const struct fc_violation *viola
 void fc_violation_json(struct fc_json *json, const char *key, const struct fc_violation *violation)
 {
     fc_json_object(json, key);
-    fc_violation_members(json, violation);
+    fc_violation_write_members(json, violation);
     fc_json_end(json);
 }

@@ -51,7 +51,7 @@ FC_MUST_USE enum fc_err fc_violation_describe(const struct fc_shacl_result *resu
 const char *fc_violation_severity_name(enum fc_shacl_severity severity);
 
 /* Writes the members into an open object, by the names above. `allowed` is always an array. */
-void fc_violation_members(struct fc_json *json, const struct fc_violation *violation);
+void fc_violation_write_members(struct fc_json *json, const struct fc_violation *violation);
 
 /* Writes the violation as an object of its own. */
 void fc_violation_json(struct fc_json *json, const char *key, const struct fc_violation *violation);

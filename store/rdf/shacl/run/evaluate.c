@@ -144,8 +144,8 @@ static bool mark_reported(struct fc_shacl_evaluator *evaluator, const struct fc_
     uint32_t memo = fc_shacl_memo_find(evaluator->run, FC_SHACL_MEMO_CONFORMS, node, shape->index);
     if (traits_of(evaluator, shape)->cycle == 0 || memo == FC_SHACL_NO_MEMO)
         return true;
-    bool first = evaluator->run->memos[memo].reported != evaluator->reports;
-    evaluator->run->memos[memo].reported = evaluator->reports;
+    bool first = evaluator->run->memos[memo].reported != evaluator->call_number;
+    evaluator->run->memos[memo].reported = evaluator->call_number;
     return first;
 }
 
@@ -341,7 +341,7 @@ static bool conforms(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
 void fc_shacl_evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl_shape *shape,
                        fc_shacl_node focus, struct fc_shacl_results *results)
 {
-    evaluator->reports++;
+    evaluator->call_number++;
     /* A recursive property shape may lead back to this focus node, which must not be reported
      * twice. */
     if (shape->path && traits_of(evaluator, shape)->cycle != 0 &&

@@ -57,7 +57,7 @@ struct fc_shacl_evaluator {
     struct fc_shacl_nodes dependents;
     /* Counts the calls of fc_shacl_evaluate. A memo stores this number when its failure is
      * reported, so that one call does not report it twice. */
-    uint64_t reports;
+    uint64_t call_number;
     unsigned depth; /* the current nesting of shapes */
 };
 

@@ -60,8 +60,8 @@ static struct fc_shacl_set move_down(struct fc_shacl_run *run, struct fc_shacl_s
 static bool push_linked(struct fc_shacl_run *run, const struct fc_shacl_graph *graph, fc_rdf_id id,
                         fc_rdf_id predicate, bool inverse)
 {
-    struct fc_shacl_range links = inverse ? fc_shacl_graph_to(graph, id, predicate)
-                                          : fc_shacl_graph_from(graph, id, predicate);
+    struct fc_shacl_range links = inverse ? fc_shacl_graph_incoming(graph, id, predicate)
+                                          : fc_shacl_graph_outgoing(graph, id, predicate);
     if (!fc_shacl_run_spend(run, 1 + links.count))
         return false;
     for (size_t i = 0; i < links.count; i++) {
@@ -80,7 +80,7 @@ static struct fc_shacl_set follow_predicate(struct fc_shacl_run *run, struct fc_
     size_t first = run->stack.count, nonempty_lookups = 0;
     /* Going backwards needs the index by object, which is built on first use. */
     if (inverse && predicate.data != FC_RDF_NONE)
-        fc_shacl_run_check_alloc(run, fc_shacl_graph_invert(&run->data) == FC_OK);
+        fc_shacl_run_check_alloc(run, fc_shacl_graph_index_objects(&run->data) == FC_OK);
     for (size_t i = 0; i < from.count && !run->stopped; i++) {
         fc_shacl_node node = run->stack.items[from.first + i];
         if (push_linked(run, &run->data, fc_shacl_node_in_data(node), predicate.data, inverse))
@@ -156,7 +156,7 @@ static struct fc_shacl_set follow_path(struct fc_shacl_run *run, const struct fc
         return set_from_position(run, first);
     switch (path->kind) {
     case FC_SHACL_PATH_PREDICATE:
-        return follow_predicate(run, fc_shacl_run_bind(run, path->id), inverse, from);
+        return follow_predicate(run, fc_shacl_run_resolve_term(run, path->id), inverse, from);
     case FC_SHACL_PATH_INVERSE:
         return follow_path(run, path->parts, !inverse, from);
     case FC_SHACL_PATH_SEQUENCE:

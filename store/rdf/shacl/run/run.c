@@ -84,7 +84,7 @@ fc_shacl_node fc_shacl_node_of_background(struct fc_shacl_run *run, fc_rdf_id id
 /* A blank node of the shapes is matched with one of the data by its label, so that a blank
  * sh:targetNode works. Such a target only makes sense if one file is read as both shapes and data,
  * and the node then has the same label in both graphs. */
-struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term)
+struct fc_shacl_ids fc_shacl_run_resolve_term(struct fc_shacl_run *run, fc_rdf_id term)
 {
     struct fc_shacl_binding *binding = &run->bindings[term];
     const struct fc_rdf *shapes = run->shapes->graph;
@@ -100,7 +100,7 @@ struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term)
 
 fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term)
 {
-    struct fc_shacl_ids ids = fc_shacl_run_bind(run, term);
+    struct fc_shacl_ids ids = fc_shacl_run_resolve_term(run, term);
     if (ids.data != FC_RDF_NONE)
         return ids.data;
     if (ids.background != FC_RDF_NONE)

@@ -141,7 +141,7 @@ fc_rdf_id fc_shacl_node_in_shapes(struct fc_shacl_run *run, fc_shacl_node node);
 fc_shacl_node fc_shacl_node_of_background(struct fc_shacl_run *run, fc_rdf_id id);
 
 /* Looks up a term of the shapes graph in the other two, once per validation. */
-struct fc_shacl_ids fc_shacl_run_bind(struct fc_shacl_run *run, fc_rdf_id term);
+struct fc_shacl_ids fc_shacl_run_resolve_term(struct fc_shacl_run *run, fc_rdf_id term);
 
 /* Returns the node for an id of the shapes graph. */
 fc_shacl_node fc_shacl_node_of_shapes(struct fc_shacl_run *run, fc_rdf_id term);

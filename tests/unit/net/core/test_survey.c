@@ -76,7 +76,7 @@ static void half_is_too_few(void **state)
     assert_int_equal(survey(world, 60, &outcome), FC_SURVEY_TOO_FEW);
     assert_int_equal(state_of(world, &outcome, LYON), FC_SURVEY_SILENT);
     for (uint32_t i = 0; i < outcome.count; i++)
-        outcome.nodes[i].own = outcome.nodes[i].state == FC_SURVEY_SILENT;
+        outcome.nodes[i].same_operator = outcome.nodes[i].state == FC_SURVEY_SILENT;
     assert_int_equal(fc_survey_result(outcome.nodes, outcome.count), FC_SURVEY_COMPLETE);
     fc_world_destroy(world);
 }

@@ -40,9 +40,9 @@ static inline const struct converted *converted(const char *text)
         for (size_t i = 0; i < count; i++) {
             const char *name = (const char *)fc_rdf_term(catalogue.rdf, all[i].p).text.data;
             size_t len = strlen(result.lines);
-            fc_rdf_format(result.lines + len, sizeof result.lines - len, "%s %s\n",
-                          strrchr(name, strchr(name, '#') ? '#' : '/') + 1,
-                          (const char *)fc_rdf_term(catalogue.rdf, all[i].o).text.data);
+            fc_rdf_snprintf(result.lines + len, sizeof result.lines - len, "%s %s\n",
+                            strrchr(name, strchr(name, '#') ? '#' : '/') + 1,
+                            (const char *)fc_rdf_term(catalogue.rdf, all[i].o).text.data);
         }
     }
     fc_catalogue_finish(&catalogue);

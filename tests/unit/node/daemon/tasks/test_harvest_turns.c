@@ -12,7 +12,7 @@ enum { SLOW_MS = FC_HARVEST_SLOW_MS };
 
 static void a_slow_harvest_frees_its_host(void **state)
 {
-    struct fc_harvest_turn running[] = {{1, SLOW_MS - 1}, {1, SLOW_MS}};
+    struct fc_running_harvest running[] = {{1, SLOW_MS - 1}, {1, SLOW_MS}};
     (void)state;
     assert_false(fc_harvest_may_start(running, 1, 1));
     assert_true(fc_harvest_may_start(running, 1, 2));
@@ -25,7 +25,7 @@ static void a_slow_harvest_frees_its_host(void **state)
 
 static void slow_harvests_free_their_places(void **state)
 {
-    struct fc_harvest_turn running[FC_HARVESTS_MAX] = {{0}};
+    struct fc_running_harvest running[FC_HARVESTS_MAX] = {{0}};
     (void)state;
     assert_false(fc_harvest_may_start(running, FC_HARVESTS_QUICK_MAX, 1));
     for (size_t i = 0; i < FC_HARVESTS_MAX; i++)

@@ -69,7 +69,7 @@ static void what_an_import_writes(void **state)
         char text[1024];
         struct fc_rdf *rdf;
         struct fc_error fault;
-        fc_rdf_format(text, sizeof text, P "%s", cases[i].text);
+        fc_rdf_snprintf(text, sizeof text, P "%s", cases[i].text);
         assert_int_equal(fc_rdf_create(&rdf), FC_OK);
         if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault) != FC_OK)
             fail_msg("%s: %s", text, fault.text);

@@ -30,7 +30,7 @@ static struct fc_rdf *read_turtle(const char *text)
         fail_msg("%s\n%u: %s", text, fault.line, fault.text);
     fc_rdf_sort(rdf);
     assert_int_equal(fc_dcat_listed_classes(rdf), FC_OK);
-    assert_int_equal(fc_dcat_listed_names(rdf), FC_OK);
+    assert_int_equal(fc_dcat_listed_assign_iris(rdf), FC_OK);
     return rdf;
 }
 
@@ -40,7 +40,7 @@ struct given {
 static void add(char out[256], const char *name)
 {
     size_t len = strlen(out);
-    fc_rdf_format(out + len, 256 - len, "%s ", name);
+    fc_rdf_snprintf(out + len, 256 - len, "%s ", name);
 }
 static enum fc_err keep(void *ctx, const char *iri, struct fc_span document)
 {
@@ -100,7 +100,7 @@ static void what_has_no_name(void **state)
         char text[1024];
         struct given given = {.iris = ""};
         struct fc_dcat_split split = {&given, keep, note};
-        fc_rdf_format(text, sizeof text, P "%s", cases[i].text);
+        fc_rdf_snprintf(text, sizeof text, P "%s", cases[i].text);
         struct fc_rdf *rdf = read_turtle(text);
         assert_int_equal(fc_dcat_split(rdf, &split), FC_OK);
         if (strcmp(given.iris, cases[i].iris) != 0 || strcmp(given.faults, cases[i].faults) != 0 ||
@@ -141,7 +141,7 @@ static enum fc_err in_turn(void *ctx, const char *iri, struct fc_span document)
 {
     struct turns *turns = ctx;
     char wanted[32];
-    fc_rdf_format(wanted, sizeof wanted, "urn:%05u", turns->next++);
+    fc_rdf_snprintf(wanted, sizeof wanted, "urn:%05u", turns->next++);
     assert_string_equal(iri, wanted);
     assert_non_null(memmem(document.data, document.len, iri, strlen(iri)));
     if (turns->next - 1 == turns->number)
@@ -187,11 +187,11 @@ static struct turns split_many(unsigned from, unsigned to, unsigned number, enum
     fc_buf_append(&text, P, strlen(P));
     for (unsigned i = from; i < to; i++) {
         char more[256];
-        fc_rdf_format(more, sizeof more,
-                      "<urn:%05u> a c:Dataset ; d:title 'number %u' ; d:publisher <urn:o%u> ;"
-                      " c:distribution [ d:title 'a' ] , [ d:title 'b%u' ] ."
-                      "<urn:o%u> f:name 'o' .\n",
-                      i, i, i % 7, i, i % 7);
+        fc_rdf_snprintf(more, sizeof more,
+                        "<urn:%05u> a c:Dataset ; d:title 'number %u' ; d:publisher <urn:o%u> ;"
+                        " c:distribution [ d:title 'a' ] , [ d:title 'b%u' ] ."
+                        "<urn:o%u> f:name 'o' .\n",
+                        i, i, i % 7, i, i % 7);
         fc_buf_append(&text, more, strlen(more));
     }
     fc_buf_append(&text, "", 1);
@@ -306,7 +306,7 @@ static void pages_of_a_catalogue(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[4096];
         struct fc_dcat_pages pages;
-        fc_rdf_format(text, sizeof text, P "%s", cases[i].text);
+        fc_rdf_snprintf(text, sizeof text, P "%s", cases[i].text);
         struct fc_rdf *rdf = read_turtle(text);
         fc_dcat_pages_read(rdf, &pages);
         if (pages.part != cases[i].part ||

@@ -25,8 +25,8 @@ static struct fc_rdf *read(const char *text)
     char turtle[4096], names[2][FC_DCAT_ORIGIN_BYTES];
     struct fc_rdf *rdf;
     struct fc_error fault;
-    fc_rdf_format(turtle, sizeof turtle, P "@prefix u: <%s> . @prefix o: <%s> . %s",
-                  fc_dcat_origin(&us, names[0]), fc_dcat_origin(&others, names[1]), text);
+    fc_rdf_snprintf(turtle, sizeof turtle, P "@prefix u: <%s> . @prefix o: <%s> . %s",
+                    fc_dcat_origin(&us, names[0]), fc_dcat_origin(&others, names[1]), text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(turtle), NULL, NULL, &fault) != FC_OK)
         fail_msg("%s\n%u: %s", turtle, fault.line, fault.text);
@@ -68,8 +68,8 @@ static void what_was_here_stays_away(void **state)
         char text[2048];
         size_t own;
         int bare = 0;
-        fc_rdf_format(text, sizeof text, "<urn:c> a c:Catalog ; c:dataset <urn:2> %s . %s",
-                      rows[i].own ? ", <urn:1>" : "", rows[i].text);
+        fc_rdf_snprintf(text, sizeof text, "<urn:c> a c:Catalog ; c:dataset <urn:2> %s . %s",
+                        rows[i].own ? ", <urn:1>" : "", rows[i].text);
         struct fc_rdf *rdf = read(text);
         assert_int_equal(fc_dcat_origins_apply(rdf, &us, &own), FC_OK);
         assert_int_equal(own, rows[i].own);

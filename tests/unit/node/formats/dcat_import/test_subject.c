@@ -48,7 +48,7 @@ static bool is_subject(const char *iri, const char *rest, bool *reads)
     struct fc_rdf *rdf;
     struct fc_error fault;
     char text[2048];
-    fc_rdf_format(text, sizeof text, P "<%s> %s", iri, rest);
+    fc_rdf_snprintf(text, sizeof text, P "<%s> %s", iri, rest);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(text), NULL, NULL, &fault) != FC_OK)
         fail_msg("%s: %s", text, fault.text);
@@ -92,7 +92,7 @@ static void each_class_beside_each_offer(void **state)
         for (size_t k = 0; k < sizeof details / sizeof details[0]; k++) {
             char rest[256];
             bool reads;
-            fc_rdf_format(
+            fc_rdf_snprintf(
                 rest, sizeof rest, "a %s, %s ; d:x <http://a/1>, [ a %s ] . <http://a/1> a %s .",
                 offers[i / 2], i % 2 ? details[k] : offers[i / 2], details[k], details[k]);
             bool is = is_subject(keys[k % 3], rest, &reads);

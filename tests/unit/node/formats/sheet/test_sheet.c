@@ -273,7 +273,7 @@ static void an_edit_keeps_what_no_column_shows(void **state)
     IMPORTS("ID,Title\nurn:a,New\n", "title_replaced:B2 changed Title");
     HAS("\"schema:name\":\"New\"");
     HAS("Kept");
-    assert_false(fc_sheet_is_origin_of(fc_span_str(document)));
+    assert_false(fc_sheet_created_document(fc_span_str(document)));
     hold("urn:a", fc_span_str("{\"id\":\"urn:a\",\"type\":\"Dataset\",\"title\":\"Old\"}"));
     IMPORTS("ID,Title\nurn:a,New\n", "not_editable:2 failed");
 }

@@ -66,7 +66,7 @@ static void remember(const char *folder)
         if (i % 3 == 0)
             fc_harvest_memory_note_unchanged(memory, &key_hash, &source);
         else
-            assert_int_equal(fc_harvest_memory_put(memory, &key_hash, &source), FC_OK);
+            assert_int_equal(fc_harvest_memory_note_publishing(memory, &key_hash, &source), FC_OK);
     }
     for (unsigned i = KEYS; i-- > 0;) {
         struct fc_hash key_hash = key_of(i);
@@ -114,7 +114,7 @@ static void what_comes_anew_counts(void **state)
     see(memory, 3, 5);
     fc_harvest_memory_seen(memory);
     for (size_t i = 0; i < 2; i++)
-        assert_int_equal(fc_harvest_memory_put(memory, &keys[i], &source), FC_OK);
+        assert_int_equal(fc_harvest_memory_note_publishing(memory, &keys[i], &source), FC_OK);
     assert_int_equal(fc_harvest_memory_note_version(memory, &keys[0], 77), FC_OK);
     fc_harvest_memory_save(memory);
     fc_harvest_memory_close(memory);

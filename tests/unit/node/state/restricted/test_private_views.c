@@ -288,7 +288,7 @@ static void follows_new_changed_and_deleted_offers(void **state)
     assert_int_equal(fc_opened_find_outer(view, w->node.replica, &w->provider.id, &real, &found),
                      FC_OK);
     assert_true(fc_hash_eq(&found, &outer));
-    assert_int_equal(fc_opened_find_inner(view, &w->provider.id, &outer, &found), FC_OK);
+    assert_int_equal(fc_opened_find_shown_key(view, &w->provider.id, &outer, &found), FC_OK);
     assert_true(fc_hash_eq(&found, &real));
     fc_private_snapshot_end(&snapshot);
 
@@ -530,7 +530,8 @@ static void is_rebuilt_and_goes_with_its_key(void **state)
     assert_int_equal(unlink(key), 0);
     assert_int_equal(begin(w, &snapshot), FC_OK);
     assert_int_equal(snapshot.count, 0);
-    assert_int_equal(fc_private_views_prepare(w->views, &w->reader, UINT64_MAX), FC_E_MISSING);
+    assert_int_equal(fc_private_views_catch_up_participant(w->views, &w->reader, UINT64_MAX),
+                     FC_E_MISSING);
     assert_int_equal(access(folder, F_OK), -1);
     free(folder);
     free(data);

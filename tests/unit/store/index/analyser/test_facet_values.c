@@ -39,7 +39,7 @@ static void known_values_are_the_same(void **state)
                 /* Others come between, and take the places. */
                 snprintf(text, sizeof text, round % 2 ? "%s" : "%s %u", said[i], round);
                 struct fc_span span = fc_span_str(text);
-                size_t len = fc_facet_values_get(values, (enum fc_facet)facet, span, known);
+                size_t len = fc_facet_normalise_cached(values, (enum fc_facet)facet, span, known);
                 assert_int_equal(len, fc_index_facet_value((enum fc_facet)facet, span, value));
                 assert_memory_equal(known, value, len);
                 different += len != span.len || memcmp(known, text, len) != 0;

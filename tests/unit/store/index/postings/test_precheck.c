@@ -99,8 +99,8 @@ static void publish(struct bench *bench, const struct fc_test_batch *batch)
     struct fc_hash helped = fc_test_fingerprint(&bench->helped);
     struct fc_hash alone = fc_test_fingerprint(&bench->alone);
     assert_memory_equal(helped.b, alone.b, sizeof helped.b);
-    assert_non_null(bench->helped.replica->helpers.data);
-    assert_null(bench->alone.replica->helpers.data);
+    assert_non_null(bench->helped.replica->worker_pool.data);
+    assert_null(bench->alone.replica->worker_pool.data);
 }
 
 static void what_is_published_is_the_same(void **state)
@@ -213,13 +213,13 @@ static void what_peers_push_is_the_same(void **state)
     assert_memory_equal(prints[0].b, prints[1].b, sizeof prints[0].b);
     assert_int_equal(bad[0], bad[1]);
     assert_in_range(bad[0], ENTRIES / 20, ENTRIES / 17);
-    assert_non_null(bench->helped.replica->helpers.data);
+    assert_non_null(bench->helped.replica->worker_pool.data);
     /* They stay while much comes. */
     bool more;
     assert_int_equal(fc_replica_begin(bench->helped.replica), FC_OK);
     assert_int_equal(fc_replica_tidy(bench->helped.replica, 100, &more), FC_OK);
     assert_int_equal(fc_replica_commit(bench->helped.replica), FC_OK);
-    assert_null(bench->helped.replica->helpers.data);
+    assert_null(bench->helped.replica->worker_pool.data);
     parcel_destroy(parcel);
     fc_test_batch_finish(&batch);
     fc_test_node_finish(&from);
@@ -252,7 +252,7 @@ static void what_is_loaded_is_the_same(void **state)
                        alone = fc_test_fingerprint(nodes[1]);
         assert_memory_equal(helped.b, alone.b, sizeof helped.b);
     }
-    assert_non_null(bench->helped.replica->helpers.data);
+    assert_non_null(bench->helped.replica->worker_pool.data);
     fc_test_batch_finish(&batch);
     fc_test_node_finish(&from);
     fc_test_node_finish(&bench->helped);

@@ -16,7 +16,7 @@ static void check_kinds(const char *text, const char *for_rules, const char *sho
     assert_int_equal(fc_document_read(fc_span_str(text), &document, NULL), FC_OK);
     assert_string_equal(document.kind, shown);
     struct fc_describer d = {
-        .arena = &document.arena, .statements = &document.statements, .about = &about};
+        .arena = &document.arena, .statements = &document.statements, .result = &about};
     fc_desc_map_nodes(&d);
     fc_describe_kind(&d);
     assert_string_equal(about.kind, for_rules);

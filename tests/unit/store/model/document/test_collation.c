@@ -12,8 +12,8 @@ enum { NAMES_MAX = 8 };
 static int compare(const struct fc_collation *collation, const char *a, const char *b)
 {
     struct fc_buf one = {0}, other = {0};
-    assert_int_equal(fc_collation_key(collation, fc_span_str(a), &one), FC_OK);
-    assert_int_equal(fc_collation_key(collation, fc_span_str(b), &other), FC_OK);
+    assert_int_equal(fc_collation_append_sort_key(collation, fc_span_str(a), &one), FC_OK);
+    assert_int_equal(fc_collation_append_sort_key(collation, fc_span_str(b), &other), FC_OK);
     int order = fc_span_cmp(fc_buf_span(&one), fc_buf_span(&other));
     fc_buf_finish(&one);
     fc_buf_finish(&other);
@@ -56,8 +56,8 @@ static void languages_that_sort_alike_share_an_order(void **state)
     assert_int_equal(fc_collation_create("de", &german), FC_OK);
     assert_int_equal(fc_collation_create("fr", &french), FC_OK);
     assert_int_equal(fc_collation_create("sv", &swedish), FC_OK);
-    assert_string_equal(fc_collation_order(german), fc_collation_order(french));
-    assert_string_not_equal(fc_collation_order(german), fc_collation_order(swedish));
+    assert_string_equal(fc_collation_name(german), fc_collation_name(french));
+    assert_string_not_equal(fc_collation_name(german), fc_collation_name(swedish));
     fc_collation_destroy(german);
     fc_collation_destroy(french);
     fc_collation_destroy(swedish);
@@ -72,13 +72,15 @@ static void any_text_has_a_key(void **state)
     assert_int_equal(fc_collation_create("de", &collation), FC_OK);
     assert_int_equal(compare(collation, "BETA", "beta"), 0);
     assert_true(compare(collation, "", "a") < 0);
-    assert_int_equal(fc_collation_key(collation, fc_span("a\xff\xc3", 3), &key), FC_OK);
+    assert_int_equal(fc_collation_append_sort_key(collation, fc_span("a\xff\xc3", 3), &key), FC_OK);
     fc_buf_clear(&key);
     for (size_t i = 0; i + 1 < sizeof text; i += 2)
         memcpy(text + i, "\xc3\xbc", 2); /* whose keys are the longest */
-    assert_int_equal(fc_collation_key(collation, fc_span(text, sizeof text), &key), FC_OK);
-    assert_int_equal(fc_collation_key(collation, fc_span(text, FC_COLLATED_BYTES_MAX), &other),
+    assert_int_equal(fc_collation_append_sort_key(collation, fc_span(text, sizeof text), &key),
                      FC_OK);
+    assert_int_equal(
+        fc_collation_append_sort_key(collation, fc_span(text, FC_COLLATED_BYTES_MAX), &other),
+        FC_OK);
     assert_true(key.len > FC_COLLATED_BYTES_MAX / 2);
     assert_true(fc_span_eq(fc_buf_span(&key), fc_buf_span(&other)));
     fc_buf_finish(&key);

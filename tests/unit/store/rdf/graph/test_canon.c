@@ -42,7 +42,7 @@ static void cut(struct fc_buf *text, const char *what)
 static void read_file(const char *name, struct fc_buf *bytes)
 {
     char path[1024];
-    fc_rdf_format(path, sizeof path, "%s/%s", data_path("w3c/rdf-canon"), name);
+    fc_rdf_snprintf(path, sizeof path, "%s/%s", data_path("w3c/rdf-canon"), name);
     if (fc_file_read(path, TEXT_MAX, bytes) != FC_OK)
         fail_msg("%s cannot be read", path);
     cut(bytes, "\\u0000");
@@ -66,7 +66,7 @@ static bool maps(const struct fc_rdf *rdf, const uint32_t *labels, struct fc_spa
         char label[16];
         if (labels[i] == UINT32_MAX)
             continue;
-        fc_rdf_format(label, sizeof label, "c14n%u", labels[i]);
+        fc_rdf_snprintf(label, sizeof label, "c14n%u", labels[i]);
         same =
             same && strcmp(text_of(map, (const char *)fc_rdf_term(rdf, i).text.data), label) == 0;
         named++;
@@ -148,11 +148,11 @@ static void write_shuffled(struct fc_rng *rng, const uint8_t parts[STATEMENTS][4
         const uint8_t *part = parts[order[i]]; /* subject, property, object, graph */
         char object[32] = "<u:o>", graph[32] = "", line[128];
         if (part[2] < NODES)
-            fc_rdf_format(object, sizeof object, "_:x%u", part[2] ^ mask);
+            fc_rdf_snprintf(object, sizeof object, "_:x%u", part[2] ^ mask);
         if (part[3] < 2)
-            fc_rdf_format(graph, sizeof graph, "_:x%u", part[3] ^ mask);
-        fc_rdf_format(line, sizeof line, "_:x%u <u:p%u> %s %s .\n", part[0] ^ mask, part[1], object,
-                      graph);
+            fc_rdf_snprintf(graph, sizeof graph, "_:x%u", part[3] ^ mask);
+        fc_rdf_snprintf(line, sizeof line, "_:x%u <u:p%u> %s %s .\n", part[0] ^ mask, part[1],
+                        object, graph);
         fc_buf_append(out, line, strlen(line));
     }
 }
@@ -205,7 +205,8 @@ static void work_has_a_bound(void **state)
         struct fc_buf text = {0}, out = {0};
         for (size_t k = 0; k < lengths[i]; k++) {
             char line[64];
-            fc_rdf_format(line, sizeof line, "_:n%zu <u:next> _:n%zu .\n", k, (k + 1) % lengths[i]);
+            fc_rdf_snprintf(line, sizeof line, "_:n%zu <u:next> _:n%zu .\n", k,
+                            (k + 1) % lengths[i]);
             fc_buf_append(&text, line, strlen(line));
         }
         struct fc_rdf *rdf = read_nquads(fc_buf_span(&text));

@@ -22,7 +22,7 @@ static void texts_are_cut(void **state)
 {
     char out[4];
     (void)state;
-    fc_rdf_format(out, sizeof out, "%u", 12345);
+    fc_rdf_snprintf(out, sizeof out, "%u", 12345);
     assert_string_equal(out, "123");
 }
 

@@ -33,7 +33,7 @@ static enum fc_err read_file(const char *folder, const char *name, enum fc_rdf_s
 {
     char path[1024];
     struct fc_buf bytes = {0};
-    fc_rdf_format(path, sizeof path, "%s/%s", data_path("w3c/%s", folder), name);
+    fc_rdf_snprintf(path, sizeof path, "%s/%s", data_path("w3c/%s", folder), name);
     assert_int_equal(fc_rdf_create(rdf), FC_OK);
     enum fc_err err = fc_file_read(path, TEXT_MAX, &bytes);
     if (err == FC_OK)
@@ -69,7 +69,7 @@ static const char *fail_of(const struct suite *suite, const struct fc_rdf *manif
     const char *failure = NULL;
     enum fc_err err =
         read_file(suite->folder, action + strlen(base), suite->syntax, action, &is, &fault);
-    fc_rdf_format(said, 256, "%u: %s", fault.line, fault.text);
+    fc_rdf_snprintf(said, 256, "%u: %s", fault.line, fault.text);
     if (fc_rdf_has_type(manifest, test, suite->negative)) {
         failure = err == FC_E_FORMAT && fault.text[0] ? NULL : "is no fault";
     } else if (err != FC_OK) { /* a zero byte is no text to us, as everywhere */
@@ -94,8 +94,8 @@ static void run_suite(const struct suite *suite)
     size_t count;
     unsigned tests = 0, failed = 0;
     char base[256], said[256];
-    fc_rdf_format(base, sizeof base, "https://w3c.github.io/rdf-tests/rdf/rdf11/%s/",
-                  suite->folder);
+    fc_rdf_snprintf(base, sizeof base, "https://w3c.github.io/rdf-tests/rdf/rdf11/%s/",
+                    suite->folder);
     assert_int_equal(
         read_file(suite->folder, "manifest.ttl", FC_RDF_TURTLE, base, &manifest, &fault), FC_OK);
     const struct fc_rdf_triple *all = fc_rdf_all(manifest, &count);

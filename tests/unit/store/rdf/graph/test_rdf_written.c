@@ -165,9 +165,9 @@ static void one_link_in_all_syntaxes(void **state)
         char *text = with_link(syntaxes[i % 4], cases[k].link), wanted[512];
         struct fc_rdf_diagnostics odds = {0};
         struct fc_rdf *rdf = read_as(syntaxes[i % 4], fc_span_str(text), cases[k].base, &odds);
-        fc_rdf_format(wanted, sizeof wanted, T "d:title 'T' %s%s%s .",
-                      cases[k].is ? "; c:page <" : "", cases[k].is ? cases[k].is : "",
-                      cases[k].is ? ">" : "");
+        fc_rdf_snprintf(wanted, sizeof wanted, T "d:title 'T' %s%s%s .",
+                        cases[k].is ? "; c:page <" : "", cases[k].is ? cases[k].is : "",
+                        cases[k].is ? ">" : "");
         check_says(text, rdf, wanted);
         check_told(text, &odds, cases[k].kind, 3, cases[k].says);
         fc_rdf_diagnostics_finish(&odds);
@@ -290,7 +290,7 @@ static void single_values(void **state)
         char wanted[512];
         struct fc_rdf_diagnostics odds = {0};
         struct fc_rdf *rdf = read_as(cases[i].syntax, fc_span_str(cases[i].text), NULL, &odds);
-        fc_rdf_format(wanted, sizeof wanted, T "%s .", cases[i].is);
+        fc_rdf_snprintf(wanted, sizeof wanted, T "%s .", cases[i].is);
         check_says(cases[i].text, rdf, wanted);
         if (!cases[i].says || cases[i].says[0])
             check_told(cases[i].text, &odds, cases[i].kind, cases[i].line, cases[i].says);
@@ -345,7 +345,7 @@ static void faults_are_summed_up(void **state)
     (void)state;
     for (int i = 0; i < 2 * MANY; i++) {
         char text[32];
-        fc_rdf_format(text, sizeof text, "%d", i < MANY ? 0 : i);
+        fc_rdf_snprintf(text, sizeof text, "%d", i < MANY ? 0 : i);
         (void)fc_rdf_diagnostics_add(&odds, FC_RDF_DIAGNOSTIC_IRI, fc_span_str(text),
                                      fc_span_str("y"));
     }
@@ -380,7 +380,7 @@ static void documents_that_follow_each_other(void **state)
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
         for (int c = 'p'; c <= 'q'; c++) {
             size_t len = strlen(text);
-            fc_rdf_format(text + len, sizeof text - len, cases[i].one, c, c, c);
+            fc_rdf_snprintf(text + len, sizeof text - len, cases[i].one, c, c, c);
         }
 #pragma GCC diagnostic pop
         struct fc_rdf *rdf = read_as(cases[i].syntax, fc_span_str(text), NULL, &odds);

@@ -26,7 +26,7 @@ static char *read_as(enum fc_rdf_syntax syntax, const char *text, bool written)
         fc_rdf_sort(rdf);
         assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &out, NULL), FC_OK);
     } else {
-        fc_rdf_format(said, sizeof said, "%u: %s", fault.line, fault.text);
+        fc_rdf_snprintf(said, sizeof said, "%u: %s", fault.line, fault.text);
         fc_buf_append(&out, said, strlen(said));
     }
     fc_buf_append(&out, "", 1);

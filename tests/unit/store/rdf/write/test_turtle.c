@@ -19,7 +19,7 @@ static struct fc_rdf *read_trig(const char *text)
     struct fc_rdf *rdf;
     struct fc_error fault;
     char whole[2048];
-    fc_rdf_format(whole, sizeof whole, P "%s", text);
+    fc_rdf_snprintf(whole, sizeof whole, P "%s", text);
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
     if (fc_rdf_read(rdf, FC_RDF_TRIG, fc_span_str(whole), NULL, NULL, &fault) != FC_OK)
         fail_msg("%s: %s", text, fault.text);
@@ -115,8 +115,8 @@ static void literals(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char given[256], written[256];
-        fc_rdf_format(given, sizeof given, "<urn:a> d:b %s .", cases[i].given);
-        fc_rdf_format(written, sizeof written, "\n<urn:a>\n\tdct:b %s .\n\n", cases[i].written);
+        fc_rdf_snprintf(given, sizeof given, "<urn:a> d:b %s .", cases[i].given);
+        fc_rdf_snprintf(written, sizeof written, "\n<urn:a>\n\tdct:b %s .\n\n", cases[i].written);
         assert_turtle(written, given);
     }
 }

@@ -140,8 +140,9 @@ static void several_in_one_text(void **state)
     fc_json_view_place(fc_span_str(text), b->at, &line, &column);
     assert_int_equal(line, 2);
     assert_int_equal(column, 1);
-    assert_int_equal(fc_json_view_next(&arena, fc_span_str(text + used), &used, &value, &fault),
-                     FC_OK);
+    assert_int_equal(
+        fc_json_view_read_validated(&arena, fc_span_str(text + used), &used, &value, &fault),
+        FC_OK);
     assert_true(fc_json_view_real(value->first) == 7);
     assert_int_equal(used, 3);
     fc_arena_finish(&arena);

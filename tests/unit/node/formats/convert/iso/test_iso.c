@@ -45,9 +45,9 @@ static unsigned count(const struct fc_catalogue *catalogue, const char *property
     for (size_t i = 0; i < total; i++) {
         char text[300];
         struct fc_rdf_term o = fc_rdf_term(catalogue->rdf, all[i].o);
-        fc_rdf_format(text, sizeof text, "%s%s%s", (const char *)o.text.data,
-                      o.language.len ? "@" : "",
-                      o.language.len ? (const char *)o.language.data : "");
+        fc_rdf_snprintf(text, sizeof text, "%s%s%s", (const char *)o.text.data,
+                        o.language.len ? "@" : "",
+                        o.language.len ? (const char *)o.language.data : "");
         found +=
             fc_rdf_is(catalogue->rdf, all[i].p, property) && (!value || strcmp(text, value) == 0);
     }
@@ -168,11 +168,12 @@ static void downloads_that_are_marked_as_links(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char record[1000];
-        fc_rdf_format(record, sizeof record,
-                      RECORD(UUID, IN("identificationInfo", "") IN(
-                                       "distributionInfo",
-                                       IN("onLine", TEXT("linkage", "https://x.example/%s") "%s"))),
-                      cases[i].url, cases[i].rest);
+        fc_rdf_snprintf(record, sizeof record,
+                        RECORD(UUID,
+                               IN("identificationInfo", "")
+                                   IN("distributionInfo",
+                                      IN("onLine", TEXT("linkage", "https://x.example/%s") "%s"))),
+                        cases[i].url, cases[i].rest);
         struct fc_catalogue c = convert(fc_span_str(record));
         if (count(&c, FC_DCAT "distribution", NULL) != cases[i].distributions ||
             count(&c, FC_DCAT "downloadURL", NULL) != cases[i].files)
@@ -223,7 +224,7 @@ static void the_check_for_repeats_keeps_an_error(void **state)
     (void)state;
     assert_int_equal(fc_rdf_create(&graph), FC_OK);
     struct fc_xml_map map = {.rdf = graph, .err = FC_E_BOUND};
-    assert_false(fc_xml_is_repeated(&map, "urn:a"));
+    assert_false(fc_xml_test_and_mark_key(&map, "urn:a"));
     assert_int_equal(fc_xml_map_finish(&map), FC_E_BOUND);
     fc_rdf_destroy(graph);
 }
