@@ -2,12 +2,13 @@
 #include "net/session/cursor.h"
 #include "tests/broken/numbered.h"
 
-static bool lacks_nothing_1(const struct fc_session *session, const struct fc_core *excusing)
+static bool has_no_relevant_pending_1(const struct fc_session *session,
+                                      const struct fc_core *space_core)
 {
-    (void)excusing;
+    (void)space_core;
     return session->pending_count == 0;
 }
 
-#define lacks_nothing_2 lacks_nothing_0
-#define lacks_nothing   NUMBERED(lacks_nothing)
+#define has_no_relevant_pending_2 has_no_relevant_pending_0
+#define has_no_relevant_pending   NUMBERED(has_no_relevant_pending)
 #include "net/session/cursor.c" // NOLINT(bugprone-suspicious-include)
