@@ -69,6 +69,24 @@ static bool is_of_other_type(const char *header, struct fc_span body)
     return !fc_ascii_begins(text, "{") && !fc_ascii_begins(text, "eyJ");
 }
 
+/* Whether a multipart form has a field named "for". Some clients, such as .NET's, do not quote
+ * field names. */
+static bool has_for_field(struct fc_span form)
+{
+    while (form.len > 0) {
+        struct fc_span with_cr = fc_span_take(&form, '\n');
+        struct fc_span line = fc_span_take(&with_cr, '\r');
+        if (!fc_ascii_begins(line, "Content-Disposition:"))
+            continue;
+        while (line.len > 0) {
+            const struct fc_span parameter = fc_ascii_trim(fc_span_take(&line, ';'));
+            if (fc_ascii_eq(parameter, "name=for") || fc_ascii_eq(parameter, "name=\"for\""))
+                return true;
+        }
+    }
+    return false;
+}
+
 /* Parses the body, or the file in a multipart form. `content` gets the document's bytes, which may
  * be stored in the caller's buffer `hold`. Set `is_entry` if the document is to be published: it
  * then needs an id that can be its key. Returns false after sending an error response. */
@@ -79,12 +97,10 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
     struct fc_span body = fc_http_body(call);
     struct fc_error error;
     char position[48] = "";
-    static const char for_field[] = "; name=\"for\"\r\n";
 
     /* "for=GROUP" restricts an offer to a group. As a form field it would be ignored, and the offer
      * would become public. */
-    if (fc_is_form(type) && body.len > 0 &&
-        memmem(body.data, body.len, for_field, sizeof for_field - 1)) {
+    if (fc_is_form(type) && has_for_field(body)) {
         fc_xfsc_refuse(call, 400, "client_error", "\"for\" belongs in the URL, not in the form.");
         return false;
     }

@@ -295,14 +295,16 @@ class Writes(unittest.TestCase):
         self.assertEqual(request("POST", f"{ACCOUNT}/sources", body, OWNER)[0], 400)
         body = {**event(entry), "for": "partners"}
         self.assertEqual(request("POST", "/credentials-events", body, OWNER)[0], 400)
-        fields = (("file", json.dumps(entry.document)), ("for", "partners"))
-        form = "".join(f'--b\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{text}\r\n'
-                       for name, text in fields)
-        asked = urllib.request.Request(
-            f"{NODE.geturl().rstrip('/')}/xfsc/assets", f"{form}--b--\r\n".encode(),
-            {"Authorization": f"Bearer {OWNER}", "Content-Type": "multipart/form-data; boundary=b"})
-        with self.assertRaisesRegex(urllib.error.HTTPError, "400"):
-            urllib.request.build_opener(urllib.request.ProxyHandler({})).open(asked)
+        for parameters in (' name="for"', " name=for", 'name="for"; filename="blob"'):
+            fields = ((' name="file"', json.dumps(entry.document)), (parameters, "partners"))
+            form = "".join(f"--b\r\nContent-Disposition: form-data;{name}\r\n\r\n{text}\r\n"
+                           for name, text in fields)
+            asked = urllib.request.Request(
+                f"{NODE.geturl().rstrip('/')}/xfsc/assets", f"{form}--b--\r\n".encode(),
+                {"Authorization": f"Bearer {OWNER}",
+                 "Content-Type": "multipart/form-data; boundary=b"})
+            with self.assertRaisesRegex(urllib.error.HTTPError, "400", msg=parameters):
+                urllib.request.build_opener(urllib.request.ProxyHandler({})).open(asked)
         self.assertEqual(version(), before)
 
     def test_values_that_ask_for_secrecy(self):
