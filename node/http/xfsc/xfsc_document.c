@@ -41,10 +41,10 @@ static bool check_content_type(struct fc_http_call *call, const char *header,
     return false;
 }
 
-/* Parses a document again after fc_document_read failed with `err`, this time without requiring an
- * id that can be an entry's key. FC_E_SUBJECT meant that there is no usable id, so the second
- * result counts. FC_E_BOUND can mean any exceeded limit, so it is forgiven only if the id is too
- * long. */
+/* A document that is only verified, not published, needs no id that can be an entry's key. This
+ * parses it again with fc_document_index, which does not check the id, after fc_document_read
+ * failed with `err`. That was either FC_E_SUBJECT (no usable id) or FC_E_BOUND (a limit exceeded).
+ * The function succeeds only if the id was the sole problem: it was missing or too long. */
 static enum fc_err read_keyless(struct fc_span content, struct fc_document *document,
                                 enum fc_err err)
 {
@@ -57,7 +57,7 @@ static enum fc_err read_keyless(struct fc_span content, struct fc_document *docu
 }
 
 /* Whether a body that could not be read was never meant as JSON or a JWT (which starts with "eyJ").
- * The type of URL-encoded forms proves nothing: curl sends it with any body by default. */
+ * application/x-www-form-urlencoded is disregarded, because curl sends it by default. */
 static bool is_of_other_type(const char *header, struct fc_span body)
 {
     const struct fc_span type = media_type_of(header);
@@ -187,7 +187,7 @@ static bool check_issuer(struct fc_http_call *call, const struct fc_document *do
     return false;
 }
 
-/* Checks that a document may be uploaded: a credential needs an issuer, and must be valid now.
+/* Checks that a document may be uploaded: a credential must pass check_issuer and be valid now.
  * Returns false after sending an error response. */
 bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *document,
                            struct fc_span content)

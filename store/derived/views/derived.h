@@ -15,7 +15,7 @@
 void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source);
 
 /* Adds or replaces an entry, using the key, media type, status, version and salt of `entry`. Needs
- * the write transaction, which can only be aborted after a store error. */
+ * the write transaction, which must be aborted after a store error. */
 FC_MUST_USE enum fc_err fc_derived_put(struct fc_replica *derived,
                                        const struct fc_hash *participant,
                                        const struct fc_entry *entry, struct fc_span document);
