@@ -107,6 +107,8 @@ static void check_if_ahead(struct fc_clock_watch *watch, const struct latest_two
                                       .others_ms = before->top[0].time_ms};
 }
 
+/* `core->clock` keeps the state between calls: either that the clock is trusted, or since when it
+ * has seemed to be ahead. Zeroing it forgets both. */
 void fc_core_clock(struct fc_core *core, uint64_t min_interval_ms, uint64_t now_us,
                    uint64_t wall_ms, struct fc_core_clock *out)
 {

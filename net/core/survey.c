@@ -50,7 +50,8 @@ static bool awaits_dial_only(const struct fc_core *core, const struct fc_ledger 
     return !core->dials_only && hubs < FC_REGISTRY_HUBS;
 }
 
-/* The sample is the nodes of lowest rank, so it stays as it is when the ledger changes a little. */
+/* Fills `survey->nodes` with the FC_SURVEY_NODES_MAX eligible nodes of lowest rank. A node keeps
+ * its rank throughout a survey, so a small change to the ledger changes the sample little. */
 static void choose_nodes(struct fc_core *core, struct fc_survey *survey)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
@@ -58,6 +59,7 @@ static void choose_nodes(struct fc_core *core, struct fc_survey *survey)
     const bool include_dial_only = awaits_dial_only(core, ledger);
     uint64_t ranks[FC_SURVEY_NODES_MAX] = {0};
     struct fc_node node, self = {0};
+    /* if unlisted, `self` stays zero */
     (void)!fc_ledger_node(ledger, &core->config.node_key, &self);
 
     survey->count = 0;
@@ -102,7 +104,10 @@ static bool has_newer_heads(const struct fc_session *session)
     return false;
 }
 
-/* Updates a node's state, and requests a comparison or a dial if its answer is still needed. */
+/* Updates the state of one surveyed node, and asks the node if its answer is still needed. To ask
+ * is to start a comparison (net/exchange/compare.h), which shows which records either side lacks.
+ *
+ * With `ask_again`, a finished comparison is repeated, and a node without a link is dialled. */
 static void poll_node(struct fc_core *core, struct fc_survey_node *node, bool ask_again)
 {
     const struct fc_survey *survey = core->survey;
@@ -138,9 +143,9 @@ void fc_survey_run(struct fc_core *core)
     if (survey->begun_us == 0) {
         survey->begun_us = core->now_us;
         survey->secret = fc_rng_next(&core->rng);
-        /* The survey asks about the heads accepted up to `surveyed_ms`. That is normally now. A
-         * node that withholds restored feeds (fc_core_withhold) asks only about the heads of
-         * those. */
+        /* A node is current if it has the heads that were accepted here up to `surveyed_ms`. That
+         * time is normally now. While restored feeds are withheld (fc_core_withhold), it is
+         * `withheld_ms`, so that only the restored heads count. */
         core->surveyed_ms = core->withheld_ms ? core->withheld_ms : core->wall_ms;
         for (uint32_t i = 0; i < core->session_count; i++)
             core->sessions[i]->sync.is_current = false;
@@ -195,8 +200,9 @@ enum fc_survey_result fc_survey_result(const struct fc_survey_node *nodes, uint3
 {
     uint32_t by_state[FC_SURVEY_CURRENT + 1] = {0}, voters = 0;
     for (uint32_t i = 0; i < count; i++) {
-        /* This participant's own nodes are not waited for once silent, and vote only if they have
-         * answered. */
+        /* A node of this node's own operator may be the machine that is being replaced. If it is
+         * SILENT, it is left out, so that the survey can be complete without it. It counts towards
+         * the size of the majority only if it has answered, which is any state after ASKED. */
         if (!nodes[i].same_operator || nodes[i].state != FC_SURVEY_SILENT)
             by_state[nodes[i].state]++;
         if (!nodes[i].same_operator || nodes[i].state > FC_SURVEY_ASKED)
