@@ -123,6 +123,8 @@ static enum fc_err audit_admin_change(const struct fc_cli *cli, const char *meth
     return fc_audit_append(&cli->home, &event);
 }
 
+/* Grants a role to `input->user`, which is a user's id or a token's name. With --read, it also
+ * grants the role of reader. */
 static enum fc_exit add_grant(struct fc_cli *cli, const struct input *input,
                               const struct fc_hash *participant)
 {

@@ -78,6 +78,8 @@ static bool has_other_nodes(const struct departure *departure)
 static enum fc_exit check_peer_reachable(struct departure *departure, uint64_t entries)
 {
     struct fc_participant owner;
+    /* `is_members_node` is false once this node is retired. `is_withdrawn` means that the
+     * participant has no entries and no nodes left. */
     bool is_members_node = fc_identity_by_node(departure->ledger, &departure->cli->home,
                                                &departure->this_node, &owner);
     bool is_withdrawn = entries == 0 && fc_ledger_participant_node_count(
@@ -103,6 +105,8 @@ static enum fc_exit check_peer_reachable(struct departure *departure, uint64_t e
     return FC_EXIT_BUSY;
 }
 
+/* Refuses to leave if others depend on the participant, unless --force is given. Then asks the user
+ * for confirmation, unless --yes is given. */
 static enum fc_exit confirm(struct departure *departure, uint64_t entries)
 {
     struct fc_cli *cli = departure->cli;
@@ -206,7 +210,8 @@ static enum fc_exit retire_selected(struct departure *departure, bool this_node)
     return status;
 }
 
-/* Retires all the participant's nodes. This node goes last, because peers then refuse it. */
+/* Retires the participant's other nodes, waits until a peer knows of that, and then retires this
+ * node. This node goes last, because peers refuse it from then on. */
 static enum fc_exit retire_nodes(struct departure *departure)
 {
     enum fc_exit status = retire_selected(departure, false);

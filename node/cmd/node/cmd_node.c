@@ -269,6 +269,7 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
         return cli->status;
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     bool is_list = strcmp(input->verb, "list") == 0;
+    /* Adding and dropping need the current feed key. Listing first tries to do without it. */
     if (status == FC_EXIT_OK &&
         !(is_list && find_operator_for_listing(cli, ledger, input->as, path, &owner)))
         status = find_operator(cli, ledger, path, &owner);
