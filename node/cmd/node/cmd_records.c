@@ -20,8 +20,9 @@ static const struct fc_option options[] = {
     FC_ARGUMENT(url, NULL),
     {0}};
 
-/* Two charters with the same predecessor are rivals, and the ledger then counts as disputed. In
- * that case this chooses `charter`, the one that the member's node follows. */
+/* Two charters with the same predecessor are rivals, and a ledger that holds both is disputed. This
+ * resolves such a dispute in favour of `charter`, which the member's node follows. It does nothing
+ * if there is no dispute. */
 static enum fc_err follow_members_charter(const struct fc_cli *cli,
                                           const struct fc_record_file *file,
                                           const struct fc_hash *charter, struct fc_ledger *ledger)
@@ -163,6 +164,7 @@ static bool is_needed(const struct fc_ledger *ledger, const struct fc_held *held
     return held->record.type != FC_RECORD_CHECKPOINT;
 }
 
+/* Writes the records that belong in the file to `path`, and adds their number to `*count`. */
 static enum fc_err write_records(const struct fc_cli *cli, const struct fc_ledger *ledger,
                                  const char *path, size_t *count)
 {

@@ -15,8 +15,9 @@ static bool sleep_unless_expired(const struct fc_peer_wait *wait, uint64_t start
     return true;
 }
 
-/* Sets `*count` to the number of connected peers, without those of `wait->except`, and `*key` to
- * one of them. Raising `turn` rotates through the peers. */
+/* Chooses a peer from the node's list. A peer is eligible if it is connected and does not belong to
+ * `wait->except`. Sets `*count` to the number of eligible peers and, if there are any, `*key` to
+ * one of them. The caller raises `turn` to move through the list, which wraps around. */
 static enum fc_err select_peer(const struct fc_peer_wait *wait, uint32_t turn, uint32_t *count,
                                struct fc_key *key)
 {

@@ -20,6 +20,7 @@ static enum fc_err stop_at_retirement(void *node_key, uint64_t index,
     return found ? FC_E_KNOWN : FC_OK;
 }
 
+/* Whether this node belongs to no member, and holds a descriptor that retires it. */
 static bool is_retired(struct fc_client *client)
 {
     struct fc_message_status status;
