@@ -249,6 +249,8 @@ static enum fc_err mark_moved(const struct fc_home *home, const struct fc_json_v
 static bool is_same_home(const struct fc_home *home, const struct fc_json_value *inventory)
 {
     char hex[65];
+    /* Compare the backup's node key with two others: this home's own key, and `replaced`, the key
+     * in the inventory that an earlier restore left here. */
     const char *backed_up = fc_json_get_text(inventory, "node_key");
     struct fc_json_value *earlier = fc_inventory_load(home);
     const char *replaced = fc_json_get_text(earlier, "node_key");
@@ -324,6 +326,7 @@ struct fc_json_value *fc_inventory_load(const struct fc_home *home)
     return inventory;
 }
 
+/* Whether the home has a file whose relative path is the three strings joined together. */
 static bool has_file(const struct fc_home *home, const char *prefix, const char *name,
                      const char *suffix)
 {
