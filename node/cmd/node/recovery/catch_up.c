@@ -3,9 +3,9 @@
  * result is, from worst to best: no node is current, too few are, a majority is, or complete. This
  * file polls the survey over the control socket.
  *
- * A node is `own` if it belongs to this node's operator or to a participant that is being
- * recovered. It may be the dead machine, so its silence does not count. `core.loading` is the
- * number of full syncs under way. */
+ * A node has `same_operator` set if it belongs to this node's operator or to a participant that is
+ * being recovered. It may be the dead machine, so its silence does not count. In the node's status,
+ * `core.loading` is the number of full syncs under way. */
 #include "node/cmd/node/recovery/catch_up.h"
 
 #include <errno.h>
@@ -88,8 +88,9 @@ enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run)
     return status;
 }
 
-/* Unpacks one row of the survey. A node also counts as `own` if its operator is one of the
- * owners. */
+/* Unpacks one row of the survey: [node key, operator, state, same_operator, operator's recovery
+ * key, operator's name]. It also sets `same_operator` if that recovery key is one of the owners'
+ * keys. */
 static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
                       struct fc_survey_node *node, char name[FC_TEXT_BYTES_MAX + 1])
 {
@@ -151,6 +152,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
      *   ahead. Ordinary traffic does not count, or a busy federation would prolong the wait for
      *   ever. */
     uint64_t progress_us = fc_clock_mono_us(), transfer_us = progress_us, bytes_in = 0;
+    /* After a while, the user is told once which nodes are being waited for. */
     bool explained = cli->quiet || cli->json;
     /* Restart the survey if the node was already running, so that no earlier answer counts. */
     enum fc_err err = fetch_survey(client, owners, run->child == 0, run);

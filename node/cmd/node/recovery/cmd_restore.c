@@ -145,6 +145,7 @@ static enum fc_exit install_backup(struct fc_cli *cli, const struct input *input
             err = fc_restoring_end(&cli->home);
     }
 
+    /* The store now comes from this backup, so record that in HOME/restoring. */
     if (status == FC_EXIT_OK && err == FC_OK)
         err = fc_restoring_begin(&cli->home, &id, guided);
     if (err == FC_OK)

@@ -85,6 +85,9 @@ static void sign_kept(void *ctx, const struct fc_node *node)
     sign_descriptor(ctx, &descriptor);
 }
 
+/* Signs, in this order: a descriptor for this node, one for each other current node, the
+ * retirements that must stay in force, and the cut-off. The first error is left in
+ * `signing->err`. */
 static void sign_all(struct signing *signing)
 {
     const struct fc_ledger *ledger = signing->ledger;
@@ -121,6 +124,7 @@ static void list_node(void *ctx, const struct fc_node *node)
     struct signing *signing = ctx;
     const struct fc_kept_nodes *kept = signing->kept;
     const struct fc_span name = signing->certificate->name;
+    /* The suggested command needs --as only if the participant does not operate this node. */
     const char *as = kept->self ? NULL : kept->key_name;
     if (kept->self && fc_key_eq(&node->key, kept->self))
         return;
