@@ -141,6 +141,9 @@ static const char *identify_owner(const struct fc_ledger *ledger, struct fc_owne
 }
 
 enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
+                                /* Makes two passes. The first identifies every key, and leaves a
+                                 * zero id for an unusable one. The second removes keys from the
+                                 * list, and calls identify_owner again only to get the reason. */
                                 struct fc_owners *owners)
 {
     size_t usable = 0, kept = 0;

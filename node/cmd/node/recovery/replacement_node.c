@@ -83,8 +83,9 @@ static const struct fc_owner *former_operator(const struct plan *plan)
     return &owners->list[first];
 }
 
-/* Decides which node to retire and who operates the new one. The dead node is the one that
- * --replaces or the backup names, or else the owners' only node. */
+/* Decides which node to retire and who operates the new one, and sets `dead`, `retires_dead_node`
+ * and `node_owner` in the plan. The dead node is the one that --replaces or the backup names, or
+ * else the owners' only node. If the choice is unclear, this lists the candidates and fails. */
 static enum fc_exit find_dead_node(struct plan *plan)
 {
     const struct fc_announcement *announcement = plan->announcement;
@@ -246,12 +247,9 @@ static enum fc_exit add_records(struct plan *plan)
     return status;
 }
 
-/* Appends the records that a peer needs in order to accept the node `self`:
- *
- * 1. the recovery for the key that signed the node's descriptor (a certificate is a recovery if r >
- * 0);
- * 2. the retirements of nodes that this key has signed;
- * 3. the descriptor itself. */
+/* Appends the records that a peer needs in order to accept the node `self`. The first is the
+ * recovery (a certificate with r > 0) whose feed key signed the node's descriptor. Next come the
+ * retirements that the same key has signed, and last the descriptor itself. */
 static void collect_announcement(const struct fc_ledger *ledger, const struct fc_node *self,
                                  struct fc_buf *out)
 {

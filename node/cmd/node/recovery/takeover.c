@@ -48,13 +48,13 @@ struct session {
     const struct fc_takeover *takeover;
     struct fc_client *client;
     struct fc_ledger *ledger;
-    struct fc_key node_key;
-    struct fc_hash operator_id;
-    char *taken_path; /* the path of HOME/taken-over */
+    struct fc_key node_key;     /* this node's public key */
+    struct fc_hash operator_id; /* the participant that runs this node */
+    char *taken_path;           /* the path of HOME/taken-over */
     /* `taken_lines` is the content of that file. `key_report` is the node's list of the feed keys
      * that cannot sign, with the reasons. */
     struct fc_buf taken_lines, key_report;
-    struct fc_json *json;
+    struct fc_json *json; /* the report, which is printed only with --json */
 };
 
 static void format_taken_line(const struct session *session, const struct fc_key *key,
@@ -259,6 +259,7 @@ static enum fc_exit open_session(struct session *session)
                                       takeover->owners);
 }
 
+/* Whether the owner's current feed key was created by a takeover on this node. */
 static bool was_taken_over(const struct session *session, const struct fc_owner *owner)
 {
     struct fc_participant member;
@@ -411,9 +412,10 @@ static void advise_pin(struct fc_cli *cli)
                      "--full), then run this command again");
 }
 
-/* Keeps the node running until a peer has the new certificates. The operator's other nodes may be a
- * thief's, so they are excluded if another member's node is up to date. A node is `own` if it
- * belongs to the operator or to an owner. */
+/* Step 4 of the takeover: keeps the node running until a peer has the new certificates. The
+ * operator's other nodes may be a thief's, so they do not count as peers if an independent node is
+ * up to date. A node is independent unless it belongs to the operator or to an owner
+ * (`same_operator`). */
 static enum fc_exit wait_for_replication(const struct session *session,
                                          const struct fc_catch_up *catch_up)
 {
