@@ -56,6 +56,9 @@ static enum fc_exit store_records(struct fc_cli *cli, struct fc_record_file *fil
     return status;
 }
 
+/* Downloads the records of every reachable member, and stores them. `fetch_status` is the result of
+ * the latest download. A failed download does not stop the loop, because another member may answer.
+ * `status` holds any other failure, which does stop it. */
 enum fc_exit fc_members_fetch(struct fc_recovery_members *members)
 {
     struct fc_join_request *join = &members->join;

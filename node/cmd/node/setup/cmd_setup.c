@@ -74,7 +74,8 @@ static void ask_governors(struct fc_ask *ask, struct input *input)
          * again. */
         struct fc_governor governor;
         if (scratch && fc_governance_governor(ask->cli, scratch, &governor) == FC_EXIT_OK) {
-            /* `text` points into the last answer; derive a writable pointer to it. */
+            /* `text` points into the latest answer, which `ask` owns. The list needs the same
+             * address without const, because the text is later parsed in place. */
             char *answer = ask->answers[ask->count - 1];
             input->other_governors[input->other_count++] = answer + (text - answer);
         }

@@ -122,8 +122,10 @@ static enum fc_exit check_same_federation(struct fc_join_request *join, const ch
     return FC_EXIT_REFUSED;
 }
 
-/* Looks up a DNS seed. If the federation is known from another address, --federation or the home,
- * only its peers are listed. */
+/* Looks up a DNS seed, and fills `out` with the peers that it lists. The federation may already be
+ * known from another address, --federation or the home, and only its peers are then taken.
+ * Otherwise a seed that lists several federations gives no peers. Prints a warning if there are no
+ * peers. */
 static void look_up_seed(const struct fc_join_request *join, const struct fc_seed_address *seed,
                          struct fc_seed_listing *out)
 {
@@ -263,6 +265,8 @@ enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *
             join->expected);
         return FC_EXIT_USAGE;
     }
+    /* No confirmation is needed if the id matches --federation or, without that option, is already
+     * trusted. */
     if (join->expected ? fc_hash_eq(&expected, &join->boot.federation)
                        : is_federation_id_trusted(join))
         return FC_EXIT_OK;
