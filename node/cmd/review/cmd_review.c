@@ -281,14 +281,17 @@ static enum fc_exit sign_chosen(struct fc_cli *cli, const struct fc_own_keys *ow
 }
 
 /* Submits the complete records and saves the others at `path`. Then sends the signed records to the
- * URLs of --send. */
+ * URLs of --send, and tells the user what to do next.
+ *
+ * On a node, the file is written twice. The first write includes the complete records, so that no
+ * signature is lost if the node rejects one. The second follows the submission, and leaves them
+ * out. With --records there is no node to submit to, so only the first write happens. */
 static enum fc_exit save_and_submit(struct fc_cli *cli, const struct input *input, const char *path,
                                     const struct fc_ledger *ledger, const struct fc_review *review)
 {
     size_t records_in_file = 0, submitted = 0, first_written = 0;
-    /* Write the file first, including the complete records, so that no signature is lost if the
-     * node rejects a record. With --records, the file's old contents are not part of the review;
-     * passing the ledger has them backed up. */
+    /* `true` includes the complete records. With --records, the file's old contents are not part of
+     * the review, so the ledger is passed to have them backed up. */
     enum fc_exit status = fc_outcome_save(cli, path, true, input->common.records ? ledger : NULL,
                                           review, &first_written);
     records_in_file = first_written;
@@ -484,6 +487,12 @@ static bool warn_if_retired(const struct fc_cli *cli, const struct fc_own_keys *
     return true;
 }
 
+/* Runs one review: lists the items, lets the governor choose, signs, and passes on the results.
+ *
+ * A bad `status` stops the review. Two flags let the other items be signed, and only change the
+ * exit status at the end. `refused` means that something that the governor asked for was not done,
+ * and gives FC_EXIT_REFUSED. Otherwise `review.skipped`, which means that an item was left out,
+ * gives FC_EXIT_PARTLY. */
 static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, const char *path,
                                const struct fc_ledger *ledger, const struct fc_own_keys *own_keys)
 {
