@@ -336,9 +336,12 @@ void fc_row_certificates(struct fc_row_builder *builder)
         add_schemes_of_label(builder);
         return;
     }
+
+    /* The argument `false` selects the attestations about the offer, not its provider. */
     add_attestations(builder, FC_ROW_ATTESTED, false);
     add_attestations(builder, FC_ROW_FUTURE, false);
     add_attestations(builder, FC_ROW_ENDED, false);
+
     const bool has_attestations = builder->items.len > 0;
     if (!add_claims(builder))
         return;
@@ -355,6 +358,7 @@ void fc_row_provider_attestations(struct fc_row_builder *builder)
     add_attestations(builder, FC_ROW_ENDED, true);
 }
 
+/* Lists the invalid attestations about the offer, and then those about its provider. */
 void fc_row_invalid_attestations(struct fc_row_builder *builder)
 {
     add_attestations(builder, FC_ROW_INVALID, false);

@@ -353,6 +353,7 @@ static void fill_endpoints(struct fc_row_builder *builder)
 
 /* -- the table --------------------------------------------------------------------------------- */
 
+/* Defines one row. Its items come from exactly one of `fill`, `strings` and `values`. */
 struct definition {
     const char *name; /* its label is the message "field.NAME" */
     enum fc_row_layout layout;
@@ -462,7 +463,8 @@ static const void *move_to_arena(struct fc_row_builder *builder, struct fc_buf *
     return copy;
 }
 
-/* Makes a row of the items that were added, unless there are none. */
+/* Completes `row` with the items that were added to the builder, and appends it to `list`. A row
+ * without items is dropped. The builder is left empty for the next row. */
 static void end_row(struct fc_row_builder *builder, struct fc_row row, struct fc_row *list,
                     uint32_t *count)
 {
