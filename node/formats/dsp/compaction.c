@@ -16,8 +16,7 @@ static const char odrl_terms[] =
     " gt gteq hasPart hasPolicy isA isAllOf isAnyOf isNoneOf isPartOf leftOperand lt lteq neq"
     " obligation operator or permission profile prohibit prohibition rightOperand target use xone ";
 
-/* The other terms that https://w3id.org/dspace/2025/1/context.jsonld defines in a dataset, and the
- * prefixes known to it and to connectors, which always expand one of these before a colon. */
+/* The other terms that https://w3id.org/dspace/2025/1/context.jsonld defines in a dataset. */
 static const char other_terms[] =
     " ACCEPTED AGREED COMPLETED Catalog CatalogError CatalogRequestMessage CatalogService"
     " ContractAgreementMessage ContractAgreementVerificationMessage ContractNegotiation"
@@ -28,8 +27,13 @@ static const char other_terms[] =
     " SUSPENDED TERMINATED TransferCompletionMessage TransferError TransferProcess"
     " TransferRequestMessage TransferStartMessage TransferSuspensionMessage"
     " TransferTerminationMessage VERIFIED VersionsError accessService distribution format ";
+
+/* The prefixes that the protocol's context or a connector defines. A connector expands any string
+ * that starts with one of them and a colon, such as "edc:id". */
 static const char prefixes[] = " cx-policy dcat dct dspace edc odrl tx tx-auth xsd ";
 
+/* Shortens an ODRL IRI to the protocol's term for it, such as "use". Returns any other IRI
+ * unchanged. */
 const char *fc_dsp_form_word(const char *iri)
 {
     size_t len = sizeof FC_ODRL - 1;
@@ -39,6 +43,8 @@ const char *fc_dsp_form_word(const char *iri)
     return fc_dsp_vocabulary_contains(odrl_terms, local, strlen(local)) ? local : iri;
 }
 
+/* Shortens a property's IRI to "dct:NAME" or "dcat:NAME" where possible. Returns NULL if memory ran
+ * out. */
 const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
 {
     static const struct {
@@ -53,14 +59,20 @@ const char *fc_dsp_form_name(struct fc_dsp_scratch *scratch, const char *iri)
     return iri;
 }
 
-/* A connector would reinterpret a keyword, a blank node's label, and a name that starts with a
- * prefix it knows. */
+/* Whether a connector would read `id` as it is written. It would not for an empty string, a keyword
+ * ("@..."), a blank node's label ("_:..."), or a name with one of the `prefixes`. */
 bool fc_dsp_form_id_ok(const char *id)
 {
     return id[0] && id[0] != '@' && strncmp(id, "_:", 2) != 0 &&
            !fc_dsp_vocabulary_contains(prefixes, id, strcspn(id, ":"));
 }
 
+/* Whether `text` is reserved, so that it cannot be written as a free name such as a format. The
+ * four tests find, in order:
+ * - a keyword, a blank node's label or a name with a known prefix;
+ * - any other text with a colon that is not a real IRI, and so looks like a prefixed name;
+ * - one of ODRL's terms;
+ * - one of the protocol's other terms. */
 bool fc_dsp_form_is_taken(const char *text)
 {
     return !fc_dsp_form_id_ok(text) || (strchr(text, ':') && !fc_dsp_vocabulary_is_iri(text)) ||
@@ -68,9 +80,13 @@ bool fc_dsp_form_is_taken(const char *text)
            fc_dsp_vocabulary_contains(other_terms, text, strlen(text));
 }
 
-/* Whether java.net.URI accepts the datatype: connectors reject a whole page over an invalid one. */
+/* Whether a literal's datatype is safe to write. Connectors parse it with java.net.URI, and reject
+ * the whole page if that fails. So the datatype must need no repair for a strict parser, be a valid
+ * IRI, not be an unexpanded name such as "xsd:date", and have no square bracket. */
 static bool is_datatype(const char *type)
 {
+    /* fc_rdf_term_strict repairs a term, and returns whether it had to. Only that answer is wanted,
+     * so the datatype is put on a dummy literal. */
     struct fc_rdf_term literal = {.kind = FC_RDF_LITERAL, .datatype = fc_span_str(type)};
     struct fc_buf buffer = {0};
     const bool repaired = fc_rdf_term_strict(&literal, &buffer);
@@ -96,6 +112,8 @@ static const char *find_problem_in_list(struct fc_dsp_scratch *scratch,
     return problem;
 }
 
+/* Returns a message about the first thing in `value`, at any depth, that cannot be written. Returns
+ * NULL if there is none. */
 static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
     /* `unknown` is the framer's message about a part of the value that it did not understand. */
@@ -126,6 +144,7 @@ static const char *find_problem(struct fc_dsp_scratch *scratch, const struct fc_
     return problem;
 }
 
+/* Checks a value before it is written. Returns the reason why it cannot be, or NULL. */
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
     enum { LEVELS_MAX = 16 }; /* the limit of store/util/json/json.h */
@@ -169,6 +188,7 @@ static void write_node(struct fc_json *json, const struct fc_dsp_value *node)
         fc_dsp_form_write(json, property->name, property->values, false);
 }
 
+/* Writes one value as a JSON-LD object: {"@value": ...}, {"@list": [...]} or a node. */
 void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_dsp_value *value)
 {
     fc_json_object(json, key);
@@ -186,6 +206,8 @@ void fc_dsp_form_object(struct fc_json *json, const char *key, const struct fc_d
     fc_json_end(json);
 }
 
+/* Writes a literal without type and language as a bare JSON value, and any other value as an
+ * object. */
 static void write_one(struct fc_json *json, const char *key, const struct fc_dsp_value *value)
 {
     bool bare = value->kind == FC_DSP_LITERAL && !value->type && !value->language;
@@ -197,6 +219,8 @@ static void write_one(struct fc_json *json, const char *key, const struct fc_dsp
         fc_dsp_form_object(json, key, value);
 }
 
+/* Writes the member `key` with a linked list of values. A single value gets no array unless
+ * `as_array` is set. */
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
                        bool as_array)
 {

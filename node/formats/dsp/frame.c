@@ -185,8 +185,13 @@ static bool is_ignorable(const struct framer *framer, const char *local)
     return !unknown_context(framer) && (!framer->in_policy || fc_dsp_is_any(local, notes));
 }
 
-/* Decides how a property's values are framed. `defined` means that a context defines the property,
- * and so has already decided whether its strings are links. */
+/* Decides how a property's values are framed. `defined` means that the document's context defines
+ * the property.
+ *
+ * The value of an action, operand or other property in `terms` is a word of a vocabulary, so a
+ * string there is always an identifier. For ODRL's other links, such as "assigner", a string is an
+ * identifier only if the property is not `defined`. Otherwise the context has already turned the
+ * strings that are links into nodes. */
 static struct role role_of(const struct framer *framer, const struct fc_dsp_property *property,
                            bool defined)
 {
@@ -227,7 +232,9 @@ static struct fc_dsp_value *new_value(struct framer *framer, enum fc_dsp_kind ki
 
 static struct fc_dsp_value *embed(struct framer *framer, const struct fc_stmt_node *node);
 
-/* Embeds a related node. Returns NULL if it must be left as a reference. */
+/* Embeds a related node. Returns NULL if it must be left as a reference: it is embedded elsewhere,
+ * the framing or the depth forbids it, or some of it was not understood. A related node is never
+ * part of a policy, even if a policy refers to it. */
 static struct fc_dsp_value *embed_related(struct framer *framer, const struct fc_stmt_node *node)
 {
     bool repeated =
@@ -457,6 +464,8 @@ static void frame_subject(struct framer *framer, struct fc_dsp_value *node)
     }
 }
 
+/* Copies a node into the tree, with its types and properties. The node is marked OPEN meanwhile, so
+ * that frame_node can detect a cycle. Returns NULL if new_value does. */
 static struct fc_dsp_value *embed(struct framer *framer, const struct fc_stmt_node *node)
 {
     struct fc_dsp_value *framed = new_value(framer, FC_DSP_NODE);
