@@ -82,6 +82,7 @@ static const char *plan_text(struct fc_row_builder *builder, const struct fc_des
     struct fc_buf out = {0};
     if (fc_desc_plan_is_free(plan))
         return message(builder, "price.free");
+    /* The one-off charges come last. */
     append_charges(builder, plan, false, &out);
     append_charges(builder, plan, true, &out);
     return fc_row_take_buf(builder, &out);

@@ -247,12 +247,13 @@ static bool shows_catalogue(const struct fc_http_call *call)
     return access_of(call) == FC_HTTP_READER || access_of(call) == FC_HTTP_PUBLISHER;
 }
 
-/* On a private node, refuses a caller who may not read the catalogue. With `may_await_keys`, the
- * decision is postponed if the identity provider's keys are needed.
+/* On a private node, refuses a caller who may not read the catalogue. If the caller's JWT needs the
+ * identity provider's keys and `may_await_keys` is set, the function sets `call->awaits_keys`
+ * instead of refusing.
  *
- * An FC_HTTP_JOINING route, which serves nodes that want to join, is never refused here: its
- * handler decides what to show. Monitoring routes stay open while a new node does not know yet
- * whether it is private. */
+ * An FC_HTTP_JOINING route serves nodes that want to join. It may wait for keys too, but is never
+ * refused here, because its handler decides what to show. Monitoring routes stay open while a new
+ * node does not know yet whether it is private. */
 static void check_reader(struct fc_http_call *call, bool may_await_keys)
 {
     if (!shows_catalogue(call) && access_of(call) != FC_HTTP_JOINING)
@@ -328,6 +329,8 @@ static void identify_for_restricted_offers(struct fc_http_call *call)
                     "restricted offers are left out: signing in from another machine needs HTTPS");
 }
 
+/* Repeats all checks after the attempt to fetch the identity provider's keys, and runs the handler
+ * if they pass. */
 static void resume_after_key_refresh(struct fc_http_call *call)
 {
     call->identity = (struct fc_identity){0};
@@ -353,7 +356,7 @@ void fc_http_enter(struct fc_http_call *call)
 
     if (call->outcome != FC_HTTP_NOTHING)
         return;
-    /* identify_for_views may just have set this flag. */
+    /* identify_for_restricted_offers may just have set this flag. */
     if (!call->awaits_keys) {
         call->route->handle(call);
         return;
