@@ -60,6 +60,7 @@ static size_t text_length(const struct fc_dsp_value *value)
     return value->raw ? strlen(value->raw) : 0;
 }
 
+/* Estimates the size of the values in bytes, for the limits on output. */
 size_t fc_dsp_weight(const struct fc_dsp_value *values)
 {
     size_t weight = 0;
@@ -103,6 +104,9 @@ static void hash_text(struct fc_hasher *hasher, const char *text)
 /* Adds the hash of each value to `sum`, byte by byte. Addition makes their order irrelevant. */
 static void add_values(struct fc_hash *sum, const char *name, const struct fc_dsp_value *values);
 
+/* Hashes a value together with `name`, which is the property that has the value, or NULL. A list's
+ * items are hashed in order. The hashes of a node's types and properties are summed first, so that
+ * their order does not matter. */
 static struct fc_hash digest_value(const char *name, const struct fc_dsp_value *value)
 {
     const char *const texts[] = {name,       value->id,   value->text,

@@ -181,9 +181,14 @@ static bool member_is_catalogue(const char *name, struct fc_span text)
     return by_name != 0;
 }
 
-/* Sets `*usable` if a member of the archive is a valid catalogue, and otherwise reports why it is
- * not. The member is parsed into a temporary catalogue, because a parser that fails leaves some
- * statements behind. The only error returned is FC_E_NOMEM. */
+/* Decides whether to import a member of the archive. There are three outcomes:
+ * - it is a valid catalogue, and `*usable` is set;
+ * - it looks like a catalogue but is invalid or empty, and is reported as an error;
+ * - it is something else, such as a README, and is reported as skipped.
+ *
+ * The member is parsed into a temporary catalogue, because a parser that fails leaves some
+ * statements behind. The caller parses a usable member again. The only error returned is
+ * FC_E_NOMEM. */
 static enum fc_err try_member(struct archive_import *import, const struct fc_catalogue_file *file,
                               bool *usable)
 {

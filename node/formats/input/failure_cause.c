@@ -48,6 +48,7 @@ static const struct {
     {"GetRecordsResponse", "a CSW response without ISO or DCAT records"},
 };
 
+/* Returns the text after the first occurrence of `word`, or an empty span if there is none. */
 static struct fc_span text_after(struct fc_span text, const char *word)
 {
     const uint8_t *at = text.len > 0 ? memmem(text.data, text.len, word, strlen(word)) : NULL;
@@ -89,6 +90,8 @@ static const char *make_excerpt(struct fc_span text, bool strip_tags, char out[Q
     return out;
 }
 
+/* Explains that the text is a server's error response, and quotes its start. Always returns
+ * true. */
 static bool explain_error_response(struct fc_span text, bool strip_tags, struct fc_error *error)
 {
     char excerpt[QUOTE_BYTES];
