@@ -156,9 +156,10 @@ void fc_http_drop_response(struct fc_http_call *call)
     call->again.given = false; /* the response no longer comes from the cache */
 }
 
-/* Reserves memory for a response, or for `bytes` more of the request's body. A body is reserved in
- * full as soon as it outgrows SMALL_BYTES_MAX. Returns false if it has answered the call with
- * 503. */
+/* Charges memory to the client's budget. `bytes` is the size of a response or, with
+ * FC_MEMORY_REQUEST, of the next piece of the request's body. A body costs nothing up to
+ * SMALL_BYTES_MAX. Once it outgrows that, its earlier pieces are charged too. Returns false if it
+ * has answered the call with 503. */
 bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes)
 {
     struct fc_memory_limit limit;
@@ -210,8 +211,9 @@ static uint64_t load_atomic(const uint64_t *value)
     return __atomic_load_n(value, __ATOMIC_SEQ_CST);
 }
 
-/* Claims one of the slots for delayed calls. The client's slots are counted only afterwards, so
- * that two threads cannot exceed its limit together. */
+/* Claims a free slot in the server's `delayed` array. Returns false if there is none, or if the
+ * client has too many. The slot is claimed first and given back if it exceeds the client's limit.
+ * If the slots were counted first, two threads could pass the check together. */
 static bool take_delay_slot(struct fc_http_call *call)
 {
     uint64_t *slots = call->server->delayed;
