@@ -83,7 +83,9 @@ struct node {
 };
 
 /* Expanded JSON-LD is an array of nodes that refer to one another. Each unreferenced node is the
- * subject of a document that includes the nodes it reaches. */
+ * subject of a document that includes the nodes it reaches. For example, [dataset A, dataset B,
+ * their publisher P] becomes the documents [A, P] and [B, P]. Subjects are numbered from 1 as they
+ * are emitted. */
 struct graph {
     /* `nodes` has all `count` nodes in input order. `by_id` points to the `id_count` nodes that
      * have an id, sorted by it. */
@@ -155,6 +157,8 @@ static void visit_references(struct graph *graph, const struct node *from,
         visit_references(graph, from, part, each);
 }
 
+/* A reference_visitor that marks `to` as referenced. A node's mention of its own id does not
+ * count. */
 static void mark_referred(struct graph *graph, const struct node *from, struct node *to)
 {
     (void)graph;

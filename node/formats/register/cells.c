@@ -129,6 +129,7 @@ static struct parsed_days parse_days(const struct fc_workbook *book, const struc
     return days;
 }
 
+/* A date is evidence if it is valid in only one order, as 31/03/2027 is. */
 enum fc_sheet_dates fc_register_cells_date_order(const struct fc_workbook *book,
                                                  const struct fc_register_layout *layout,
                                                  size_t end)

@@ -69,7 +69,8 @@ struct fc_span fc_register_words_heading(enum fc_register_column column)
     return fc_span(first, strcspn(first, "|"));
 }
 
-/* Punctuation is significant here, so that "valid?" is not read as valid. */
+/* Returns whether the text is a known status, and sets `*withdrawn` unless it means "valid".
+ * fc_fold keeps punctuation, so that "valid?" is not read as valid. */
 bool fc_register_words_status(const char *text, bool *withdrawn)
 {
     *withdrawn = !is_listed(fc_span_str(text), VALID, fc_fold);
