@@ -60,6 +60,8 @@ bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span 
 bool fc_http_refuse_public_false(struct fc_http_call *call)
 {
     struct fc_span value;
+    /* This reuses the general check on each value of "public". It refuses a value that asks for
+     * secrecy, such as "false". */
     for (size_t i = 0; !call->audience.group[0] && fc_http_query_at(call, "public", i, &value); i++)
         if (fc_http_refuse_mistake_for_group(call, fc_span_str("public"), value))
             return true;
@@ -86,15 +88,18 @@ static const char *read_group(struct fc_http_call *call, struct fc_api_audience 
     return out->is_public ? "\"public\" cannot be combined with a group." : NULL;
 }
 
-/* Answers 400 and returns true if any parameter looks like a mistake for "for". A valid
- * "public=false" is left to fc_http_refuse_public_false: it is right for a deletion, and for an
- * edit of a restricted offer. */
+/* Answers 400 and returns true if any parameter looks like a mistake for "for".
+ *
+ * A publisher's "public=false" is skipped. It does no harm in a deletion or in an edit of a
+ * restricted offer, and the kind of change is not known yet. fc_http_refuse_public_false checks it
+ * later. */
 static bool refuse_mistakes(struct fc_http_call *call)
 {
     for (size_t i = 0; i < call->field_count; i++) {
         const struct fc_span name = call->fields[i].name, value = call->fields[i].value;
         bool is_public;
-        /* A valid value is taken to be false if the request's audience is not public. */
+        /* The value is parsed only to check that it is a boolean. `call->audience.is_public`
+         * already holds the value of the first "public" parameter. */
         const bool is_public_false =
             fc_span_eq(name, fc_span_str("public")) && fc_http_parse_bool(value, &is_public) &&
             is_write_with_access(call, FC_HTTP_PUBLISHER) && !call->audience.is_public;
@@ -125,8 +130,8 @@ void fc_http_check_write_query(struct fc_http_call *call)
         !fc_http_query_bool(call, "public", &audience->is_public))
         return;
 
-    /* From here on, record which parameters the handler reads. The response names the others as
-     * ignored, including a "for" that had no effect. */
+    /* Setting `is_read` makes fc_http_query mark each parameter that the handler reads. The
+     * response names the unmarked ones as ignored, including a "for" that had no effect. */
     call->is_read = call->field_marks;
 }
 
@@ -177,7 +182,8 @@ static void set_audit_subject(struct fc_http_call *call, const struct fc_write *
         fc_http_audit_hash(call, &write->participant, &key_hash);
 }
 
-/* An edit refers to an existing entry, so one that the public replica lacks must be restricted. */
+/* Whether the write edits a restricted offer. FC_AUDIENCE_UNCHANGED marks an edit of an existing
+ * entry. If the public replica does not have that entry's key, the entry must be restricted. */
 static bool edits_restricted_offer(struct fc_http_call *call, const struct fc_write *write)
 {
     return write->audience.otherwise == FC_AUDIENCE_UNCHANGED &&
