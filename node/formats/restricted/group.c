@@ -79,6 +79,9 @@ struct sealing {
     size_t slots;               /* the padded number of members and of recipients */
 };
 
+/* Builds the provider's part in the empty buffer `part`: a salt, a GCM tag, and the encrypted,
+ * padded array [name, naming secret, members]. Space for the salt and the tag is left at the start
+ * and filled in last, because both depend on the rest. */
 static enum fc_err write_provider_part(const struct sealing *sealing, struct fc_buf *part)
 {
     const struct fc_restricted_group *group = sealing->group;
@@ -286,6 +289,8 @@ enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
     return fc_plaintext_set_error(error, err);
 }
 
+/* Decrypts a group's entry and reads its keys. With `as_provider`, it also decrypts the provider's
+ * part. */
 static enum fc_err open_group(struct fc_span document, const struct fc_restricted_place *place,
                               const struct fc_box_key *reader, bool as_provider,
                               struct fc_restricted_group *group)
