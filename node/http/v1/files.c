@@ -125,8 +125,11 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
     enum fc_err err =
         fc_offer_extras_get(request->from, &request->participant, &request->key_hash, &extras);
     files.extras = fc_offer_extras_view(&extras);
+    /* `err` is the result of reading the store, and `describe_err` that of parsing the document. A
+     * document that cannot be parsed gives an empty list. Parsing fails the request only if memory
+     * runs out. */
     const enum fc_err describe_err = fc_document_describe_with(content, &files.extras, &document);
-    if (describe_err != FC_OK) /* an unreadable document has no files */
+    if (describe_err != FC_OK)
         document = (struct fc_document){0};
 
     fc_json_object(json, NULL);

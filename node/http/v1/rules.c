@@ -96,8 +96,11 @@ static enum fc_err write_response(struct validation *job, const struct fc_confor
     return err;
 }
 
-/* Returns FC_E_JSON if the text is neither JSON nor a JWT. Other defects pass, to be reported in
- * the verdict. */
+/* Tells a body that is no document at all from a document with defects. Returns FC_E_JSON if the
+ * text is neither JSON nor a JWT, which the client gets as status 400. Returns FC_OK for other
+ * defects, because the verdict reports them.
+ *
+ * The second argument of fc_envelope_open selects strict parsing. */
 static enum fc_err check_syntax(struct fc_span text, struct fc_error *error)
 {
     struct fc_arena arena = {0};
