@@ -254,9 +254,10 @@ static void add_cell(struct renderer *renderer, enum fc_sheet_field_id field, co
 }
 
 /* Adds the cells for one field of `node`. If `field->via` is set, the field belongs to a linked
- * node, such as the contact point, and the first such node is used. The price's fields are an
- * exception: an offer may link to several price plans, and fc_sheet_main_plan chooses the one to
- * show. */
+ * node, such as the contact point, and the first such node is used.
+ *
+ * The price's fields, which share the `via` of FC_COL_PRICE, are an exception. An offer may link to
+ * several price plans, and fc_sheet_main_plan chooses the one to show. */
 static void render_field(struct renderer *renderer, const struct fc_sheet_node *node,
                          enum fc_sheet_field_id id)
 {
@@ -272,7 +273,8 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
     if (field->type != FC_VALUE_TEXT)
         return;
 
-    /* Text also gets one cell for each language that it has. */
+    /* Text also gets one cell for each language that it has. Several values may share a language,
+     * so only the first of them adds the cell. */
     const char *predicate = fc_sheet_predicate(node, &field->property);
     struct fc_sheet_statement *values = fc_sheet_find_statement(node->first, predicate);
     for (struct fc_sheet_statement *each = values; each;

@@ -40,8 +40,10 @@ unsigned fc_sheet_parse_both_ways(const struct fc_heading *column, const char *l
     return valid;
 }
 
-/* Returns a form of the item that stays the same when a spreadsheet program reformats it. `column`
- * is NULL if the item comes from a published entry and not from a sheet. */
+/* Returns a form of the item that stays the same when a spreadsheet program reformats it, so that
+ * reformatting does not count as an edit. For example, the date 31.03.2026 becomes 2026-03-31. An
+ * ambiguous item follows the convention of `column`, or else the first convention. `column` is NULL
+ * if the item comes from a published entry and not from a sheet. */
 const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
                                     const struct fc_sheet_column *column, const char *item,
                                     char out[FC_LOCAL_BYTES])

@@ -57,9 +57,9 @@ bool fc_sheet_digests_differ(const struct fc_sheet_digest *a, const struct fc_sh
     return hash_of(a, column) != hash_of(b, column);
 }
 
-/* Sums the hashes of a cell's normalised items. `column` supplies the convention for dates and
- * numbers, and may be NULL. With `translate`, the items are first translated back into English, to
- * which that convention does not apply. */
+/* Sums the hashes of a cell's normalised items. Without `translate`, dates and numbers are read by
+ * the convention of `column`, which may be NULL. With `translate`, each item is first translated
+ * back into the form of an English export, and `column` is ignored. */
 static uint32_t hash_cell(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                           const struct fc_sheet_column *column, const char *text, bool translate)
 {
