@@ -92,6 +92,8 @@ bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_htt
     return false;
 }
 
+/* The state of fc_xfsc_by_id, which makes two passes: one over the feed of `first`, and one over
+ * all other feeds. */
 struct key_lookup {
     struct fc_replica *replica;
     const struct fc_hash *first; /* the participant to report first, or NULL */
@@ -142,6 +144,8 @@ enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
 /* Bits that select matches: ordinary entries, those that were taken down, and DID documents. */
 enum category { AVAILABLE = 1, TAKEN_DOWN = 2, DID_DOCUMENTS = 4, ALL_CATEGORIES = 7 };
 
+/* The entries found for one id. A list holds either the entries that are keyed by the id, or the
+ * entries that are about it. */
 struct match_list {
     struct fc_replica *replica;
     struct fc_span id;
@@ -178,6 +182,8 @@ bool fc_xfsc_is_identity(struct fc_span media_type)
     return fc_span_begins(media_type, fc_span_str("application/did"));
 }
 
+/* Appends an entry to the struct match_list in `ctx`, unless the entry is hidden or
+ * `skip_preferred` excludes it. */
 static enum fc_err add_match(void *ctx, const struct fc_hash *participant,
                              const struct fc_entry *entry)
 {
@@ -291,6 +297,7 @@ static enum fc_err report_about(const struct match_list *search, enum publishers
     return err;
 }
 
+/* Reports all participants' entries that are about the id. */
 enum fc_err fc_xfsc_about(struct fc_replica *replica, struct fc_span id,
                           const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {

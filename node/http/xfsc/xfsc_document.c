@@ -41,10 +41,14 @@ static bool check_content_type(struct fc_http_call *call, const char *header,
     return false;
 }
 
-/* A document that is only verified, not published, needs no id that can be an entry's key. This
- * parses it again with fc_document_index, which does not check the id, after fc_document_read
- * failed with `err`. That was either FC_E_SUBJECT (no usable id) or FC_E_BOUND (a limit exceeded).
- * The function succeeds only if the id was the sole problem: it was missing or too long. */
+/* Gives a second chance to a document that is only verified, not published. Such a document needs
+ * no entry key, but fc_document_read insists on one. So it is parsed again with fc_document_index,
+ * which does not check the key.
+ *
+ * `err` is the error from fc_document_read. If the second parse succeeds, `err` decides the result:
+ * - FC_E_SUBJECT means that there was no usable id. The document is accepted.
+ * - FC_E_BOUND means that some limit was exceeded. The document is accepted only if its key is too
+ *   long. Otherwise it broke another limit, and `err` is returned. */
 static enum fc_err read_keyless(struct fc_span content, struct fc_document *document,
                                 enum fc_err err)
 {

@@ -46,8 +46,9 @@ static void add_version(struct walk *walk, const struct fc_record *record,
     walk->later_status = 0;
 }
 
-/* Applies a head's operations on the asset. Returns false if the history ends here: the key was
- * deleted, or held something other than the credential that was renewed. */
+/* Adds to the history what one head did to the asset. Returns false if older heads cannot belong to
+ * the history. That is so if this head deleted the key. It is also so if the walk followed a
+ * supposed renewal, and the older key turns out not to have held a credential. */
 static bool read_ops(struct walk *walk, const struct fc_record *record, const struct fc_head *head,
                      struct fc_ops *ops)
 {
