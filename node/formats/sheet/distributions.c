@@ -188,8 +188,11 @@ static bool has_licence(struct fc_sheet_model *model, const struct fc_sheet_node
     return licence_text(model, node)[0] != '\0';
 }
 
-/* In an export, a file without its own licence shows the licence of the offer. If the rows of all
- * such files agree on a licence, this function applies it to the offer and returns true. */
+/* Applies an edit of the licence that files inherit from their offer. An export shows the offer's
+ * licence in the row of each file that has none of its own. If the non-empty cells of those rows
+ * agree, their value becomes the offer's licence, and if all are empty, it is removed.
+ *
+ * Returns false, and changes nothing, if the rows disagree or no file inherits a licence. */
 static bool patch_shared_licence(struct fc_sheet_reading *reading, const struct files *files,
                                  int slot)
 {
@@ -252,6 +255,8 @@ static void patch_licences(struct fc_sheet_reading *reading, const struct files 
     }
 }
 
+/* Pairs the rows with the existing files, removes the files that have no row, and applies each row
+ * to its file or to a new one. */
 static void patch_listed_files(struct fc_sheet_reading *reading, struct files files)
 {
     struct fc_sheet_model *model = &reading->model;
@@ -284,8 +289,9 @@ static void patch_listed_files(struct fc_sheet_reading *reading, struct files fi
 }
 
 /* A very large dataset keeps its files in further entries, called parts. A sheet never has all of
- * those files, so it may not change any. Exports of earlier releases list some of them, and are
- * accepted while those rows are unchanged. */
+ * those files, so it may not change any. But exports of earlier releases list some of them, and
+ * must still be accepted. So the rows are applied as usual, and an error is reported if that
+ * changed anything. */
 static void patch_dataset_with_parts(struct fc_sheet_reading *reading, struct files files)
 {
     const size_t changes = reading->change_count;

@@ -200,8 +200,9 @@ static enum fc_err write_headings(const struct fc_sheet_export *export, const ui
     return FC_OK;
 }
 
-/* Writes the rows of the buffered entry that starts at `at`. The ID and the token are repeated in
- * each. */
+/* Writes the rows of the buffered entry that starts at `at`. `order` has the slot of each of the
+ * `count` columns. Cells are collected in `by_slot` until END_OF_ROW. The row is then written, and
+ * all cells are cleared except the ID and the token, which every row repeats. */
 static enum fc_err write_entry(struct fc_sheet_export *export, const uint8_t *at,
                                const uint16_t *order, size_t count, struct fc_table_writer *writer)
 {
