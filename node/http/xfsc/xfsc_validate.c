@@ -287,6 +287,7 @@ static bool read_request(struct fc_http_call *call, struct request *request)
     return !problem;
 }
 
+/* POST /xfsc/assets/validate */
 void fc_xfsc_validate(struct fc_http_call *call)
 {
     struct request *request = fc_xfsc_keep_new(call, sizeof *request, destroy_request);

@@ -181,7 +181,8 @@ static enum fc_err queue_page(struct crawler *crawler, const char *url)
     return fc_hash_map_add(&crawler->queued_urls, fc_span(&digest, sizeof digest), NULL, 0);
 }
 
-/* Queues the pages that follow one, unless it ends a long chain without new entries. */
+/* Queues the page's links that are not queued yet. If the page ends too long a chain of pages
+ * without new entries, the catalogue is marked as incomplete instead. */
 static enum fc_err queue_links(struct crawler *crawler, const struct fc_crawl_page *page)
 {
     struct fc_crawl *crawl = crawler->crawl;
@@ -209,8 +210,13 @@ static enum fc_err queue_links(struct crawler *crawler, const struct fc_crawl_pa
     return err;
 }
 
-/* Fetches a page and queues its links. `ignore_cache`: download the body even if it is unchanged.
- */
+/* Fills in the page at `index` and queues its links. The page is taken from the first of these that
+ * applies:
+ * 1. the interrupted harvest, if that downloaded it;
+ * 2. the last harvest, if the page never changes and the harvester keeps pages;
+ * 3. the server.
+ *
+ * With `ignore_cache`, the last harvest is disregarded, so even an unchanged body is downloaded. */
 static enum fc_err crawl_page(struct crawler *crawler, size_t index, bool ignore_cache)
 {
     struct fc_crawl *crawl = crawler->crawl;
@@ -328,6 +334,7 @@ static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enu
     else if (impact == FC_SOURCE_PAGE_REQUIRED || !is_permanent)
         return err; /* includes FC_OK */
 
+    /* The crawl continues without this page. Only a PARTIAL page makes the catalogue incomplete. */
     crawl->pages[index].lost = true;
     if (!crawl->missing[0] && impact == FC_SOURCE_PAGE_PARTIAL)
         snprintf(crawl->missing, sizeof crawl->missing, "%.160s: %.120s", crawl->pages[index].url,
