@@ -349,8 +349,11 @@ static size_t mark_labelled_total(struct fc_workbook_builder *builder,
     return 0;
 }
 
-/* Applies all ranges of one kind. `steps_done` limits the effort for a worksheet, since ranges may
- * overlap without limit. */
+/* Calls `apply` for each range of this kind, once for every non-empty row that the range spans.
+ *
+ * Ranges may overlap, so a small file could cause a huge amount of work. `*steps_done` therefore
+ * counts the rows and cells handled in this worksheet, and the build fails if there are too
+ * many. */
 static void apply_ranges(struct fc_workbook_builder *builder, enum fc_range_kind kind,
                          apply_range_fn *apply, size_t *steps_done)
 {

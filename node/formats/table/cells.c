@@ -60,8 +60,9 @@ bool fc_cell_is_error(struct fc_span text)
     return text.data[text.len - 1] == '!' || text.data[text.len - 1] == '?';
 }
 
-/* The length of the blank that `text` starts or ends with: ASCII, no-break space, zero-width space
- * or a stray byte order mark. */
+/* Returns the length in bytes of the first character of `text`, or of the last if `at_end` is set,
+ * provided that the character is blank. Otherwise returns 0. Blank characters are ASCII spaces and
+ * controls, the no-break space, the zero-width space and the byte order mark. */
 static size_t blank_length(struct fc_span text, bool at_end)
 {
     static const char *const wide[] = {"\xc2\xa0", "\xe2\x80\x8b", "\xef\xbb\xbf"};

@@ -140,6 +140,7 @@ static void read_row(struct csv_reader *reader)
 
 static void read_rows(struct csv_reader *reader, size_t rows_max)
 {
+    /* A CSV file is a single worksheet, which has no name and is not hidden. */
     fc_table_builder_begin_worksheet(reader->builder, 0, false);
     while (reader->at < reader->text.len && reader->builder->err == FC_OK &&
            reader->builder->book->row_count < rows_max)
@@ -226,7 +227,7 @@ static bool read_separator_hint(struct csv_reader *reader)
 static enum fc_encoding detect_encoding(struct fc_span bytes, size_t *bom_len)
 {
     enum fc_encoding encoding = fc_encoding_of(bytes, bom_len);
-    size_t zeros[2] = {0};
+    size_t zeros[2] = {0}; /* the number of zero bytes at even and at odd offsets */
     for (size_t i = 0; i < bytes.len && i < 1024; i++)
         if (bytes.data[i] == 0)
             zeros[i % 2]++;
