@@ -58,6 +58,8 @@ static struct fc_hash hash_style_name(const char *name)
     return fc_hash("fedcat.ods.style", fc_span_str(name));
 }
 
+/* Starts a worksheet, which ODS calls a table. A table is hidden if its style has display="false".
+ * The styles come earlier in the file, and start_element() has collected the hiding ones. */
 static void start_table(struct ods_reader *reader, const char **attributes)
 {
     const struct fc_hash style = hash_style_name(fc_package_attribute(attributes, "style-name"));
@@ -256,6 +258,8 @@ static void end_cell(struct ods_reader *reader, bool covered)
         keep_zeros(reader);
         read_unit(reader);
     }
+    /* If the attributes gave no value, use the displayed text. A formula that has neither was never
+     * calculated. */
     if (reader->is_uncalculated && !reader->cell.text && reader->paragraphs == 0)
         reader->cell = fc_table_builder_uncalculated(reader->builder, reader->cell.link);
     if (!reader->cell.text)

@@ -26,12 +26,18 @@ struct style {
     uint8_t unit; /* index into the workbook's `units` */
 };
 
-/* Names, paths and strings are held as offsets of text in the workbook. */
+/* The state of reading one file. The XML callbacks of all parts share it. Names, paths and strings
+ * are uint32_t offsets, which fc_workbook_text resolves. */
 struct xlsx_reader {
     struct fc_package package;
     struct fc_workbook_builder *builder;
-    struct fc_hash_map targets; /* hash of a relationship's id -> offset of its target */
+
+    /* The relationship file that was read last. The map leads from the first 8 bytes of the hash of
+     * a relationship's id to the text offset of its target. */
+    struct fc_hash_map targets;
     uint32_t workbook_path, strings_path, styles_path;
+
+    /* The worksheets that the workbook lists. */
     struct {
         uint32_t name, path;
         bool hidden;
@@ -42,19 +48,24 @@ struct xlsx_reader {
     /* The workbook asks to be recalculated on loading, so a formula's result of 0 is only a
      * placeholder. */
     bool uncalculated;
-    struct style formats[STYLES_MAX]; /* by number format id */
-    struct style styles[STYLES_MAX];  /* by a cell's `s` attribute */
+
+    /* The styles say how numbers are displayed. A cell refers to a style, and the style refers to a
+     * number format. Each element of `styles` is a copy of its element of `formats`. */
+    struct style formats[STYLES_MAX];
+    struct style styles[STYLES_MAX]; /* by a cell's `s` attribute */
     size_t style_count;
     bool in_cell_styles, in_phonetic; /* inside <cellXfs>; inside <rPh>, a pronunciation hint */
-    uint32_t *strings;                /* the shared strings */
+
+    uint32_t *strings; /* the shared strings */
     size_t string_count, string_cap;
+
     /* The current cell or shared string. */
     struct fc_buf value, formula;
     struct fc_buf *collecting; /* which of the two receives character data, or NULL */
     uint32_t row, column, next_column;
-    char type[12]; /* the `t` attribute */
+    char type[12]; /* the cell's `t` attribute; see value_of_cell() */
     struct style style;
-    bool has_value, has_formula;
+    bool has_value, has_formula; /* the element was present, even if it was empty */
 };
 
 static bool equals(const char *a, const char *b)
@@ -300,6 +311,8 @@ static void start_cell(struct xlsx_reader *reader, const char **attributes)
     fc_buf_clear(&reader->formula);
 }
 
+/* Converts a numeric cell. XLSX stores dates and times as numbers of days, so only the cell's
+ * format tells them from other numbers. */
 static struct fc_cell value_of_number(struct xlsx_reader *reader, double number)
 {
     enum { DAY_S = 24 * 60 * 60 };
@@ -342,6 +355,9 @@ static struct fc_cell value_of_cell(struct xlsx_reader *reader)
     return value_of_number(reader, number);
 }
 
+/* Stores the current cell. Formulas are never evaluated here: the cell gets the result that was
+ * saved in the file. If no result was saved, the cell becomes the formula's hyperlink, or else an
+ * error value. */
 static void end_cell(struct xlsx_reader *reader)
 {
     uint32_t link = fc_table_builder_add_formula(reader->builder, reader->row, reader->column,
@@ -423,6 +439,8 @@ static void read_tables(struct xlsx_reader *reader, const char *worksheet)
                                &(struct fc_package_events){.ctx = reader, .start = start_table});
 }
 
+/* Reads the workbook's list of worksheets, then the styles and shared strings, and finally the
+ * worksheets, whose cells refer to both. */
 static void read_parts(struct xlsx_reader *reader)
 {
     const struct fc_package_events cell_events = {reader, start_element, end_element, add_text};
