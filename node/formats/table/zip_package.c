@@ -8,6 +8,8 @@
 #include <expat.h>
 #include <strings.h>
 
+/* The limits on the number of parts, the nesting of XML and the size of a tag, and the size of the
+ * blocks in which a part is unpacked. */
 enum { PARTS = 10000, DEPTH = 256, TAG_BYTES = 4 * 1024 * 1024, BLOCK_BYTES = 64 * 1024 };
 
 static struct archive *open_zip(struct fc_span zip)

@@ -250,7 +250,8 @@ bool fc_data_model_time(const char *text, uint64_t *ms)
     return fc_time_read(full, ms);
 }
 
-/* Returns the time; 0 if it is missing, malformed or outside the range of fc_time_read. */
+/* Checks that the member `name`, if present, is a date and time. Returns the time in Unix
+ * milliseconds, or 0 if it is missing, malformed or outside the range of fc_time_read. */
 static uint64_t check_time(struct checker *checker, json object, const char *name)
 {
     json member = fc_json_view_get(object, name);
@@ -451,8 +452,10 @@ static void visit_token(struct checker *checker, json source, struct fc_span tex
     fc_token_close(&token);
 }
 
-/* An envelope needs both an envelope's type and a data: URL as its id. Its content is checked only
- * if that is a JWT. Any other object may be a statement, and may contain some. */
+/* Visits a JSON object, which is one of three things. If its id is a data: URL with a JWT, it is an
+ * envelope, and the JWT is checked. If it has only an envelope's type, its id must still be a data:
+ * URL, but the content is not checked. Any other object may be a credential or presentation, and
+ * may contain more of them. */
 static void visit_object(struct checker *checker, json object)
 {
     const char *id = fc_member_id(object);

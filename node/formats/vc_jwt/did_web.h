@@ -5,12 +5,13 @@
 
 #include "store/util/crypto.h"
 
-/* Whether `url` "covers" the DID, which means that the URL's owner also controls the DID's
- * document.
+/* Whether `url` vouches for the DID, or "covers" it, which means that the URL's owner also controls
+ * the DID's document.
  * - An https URL without a path covers every DID on that host and port.
- * - An https URL with a path covers only the DID of that path. For example, did:web:host:a is
- *   covered by https://host/a, https://host/a/ and https://host/a/did.json.
- * - `url` may itself be a did:web. It then covers the DIDs whose document has the same location.
+ * - An https URL with a path covers only the DID of that path.
+ * - A `url` that is itself a did:web covers the DIDs whose document has the same location.
+ * For example, did:web:host:a is covered by https://host/a, https://host/a/ and
+ * https://host/a/did.json.
  *
  * Ambiguous URLs cover nothing: those with user info, a query, a fragment, dot segments, empty
  * segments, an IP address or a non-ASCII host. */

@@ -227,13 +227,16 @@ static bool has_private_key(const struct fc_json_view *method)
     return fc_json_view_get(fc_json_view_get(method, "publicKeyJwk"), "d") != NULL;
 }
 
+/* A DID document whose keys are being read. */
 struct document {
     struct fc_span bytes;
     const char *did;
     size_t key_count;
 };
 
-/* Takes those of the listed verification methods that may make assertions. */
+/* Passes to the callback each key in `list` that the DID document allows to sign credentials
+ * ("assertions"). `list` holds verification methods, the DID standard's term for keys. Items that
+ * merely refer to a key by its id are skipped. */
 static enum fc_err read_methods(const struct fc_public_keys *keys, const struct fc_json_view *list,
                                 struct document *document)
 {
