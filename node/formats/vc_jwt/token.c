@@ -181,7 +181,9 @@ static bool has_text(const struct fc_json_view *value, const char *wanted)
     return false;
 }
 
-/* A verifier's domain must match "aud" (RFC 7519, section 4.1.3), and its challenge "nonce". */
+/* Guards against the replay of a token. `asked` holds the domain and challenge that the verifier
+ * asked the signer to include. They must appear in the claims "aud" (RFC 7519, section 4.1.3) and
+ * "nonce", or else a verdict of "verified" becomes "wrong". */
 void fc_token_asked(const struct fc_json_view *payload, const struct fc_credential_asked *asked,
                     struct fc_credential *credential)
 {
@@ -242,6 +244,9 @@ static enum fc_err verify_signature(const struct fc_vc_token *token,
     return err;
 }
 
+/* Verifies a token that fc_token_open has parsed, and sets the verdict. The signature is checked
+ * last, and only if the signer is a DID and is the issuer that the token names. A presentation need
+ * not name an issuer. */
 enum fc_err fc_token_judge(struct fc_vc_token *token, const struct fc_credential_resolver *resolver,
                            struct fc_credential *credential)
 {

@@ -183,6 +183,8 @@ const char *fc_credential_code_name(enum fc_credential_code code)
     return codes[code].name;
 }
 
+/* Returns the name of argument number `at` of the code's message, such as "algorithm", or NULL if
+ * there is no such argument. */
 const char *fc_credential_about_name(enum fc_credential_code code, unsigned at)
 {
     return at < FC_CREDENTIAL_ABOUT_MAX ? codes[code].about[at] : NULL;

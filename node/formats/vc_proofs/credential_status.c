@@ -152,6 +152,8 @@ static bool is_authoritative(const struct fc_status_list *list, const struct sta
             fc_hash_eq(&credential->key, &list->key));
 }
 
+/* Returns the status that one list gives the credential. If the list cannot decide, the state is
+ * "unknown", and `gap` gives the reason. `list` is NULL if a limit kept it from being loaded. */
 static struct fc_standing look_up_status(const struct fc_status_list *list,
                                          const struct status_entry *entry,
                                          const struct fc_credential *credential)
@@ -174,6 +176,8 @@ static struct fc_standing look_up_status(const struct fc_status_list *list,
     return standing;
 }
 
+/* Looks up each of the document's references to a status list, and stores the worst result in
+ * `out->standing`. */
 enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_document_fact *facts,
                               uint32_t count, struct fc_credential *out)
 {

@@ -141,8 +141,11 @@ static enum fc_err apply_proof_context(struct fc_proofs *verifier, const struct 
 }
 
 /* Appends the hash of a value's canonical form. `sha384` selects both this hash and the one used
- * within RDF canonicalisation ("Data Integrity ECDSA Cryptosuites", 3.2). With `cover_all`, every
- * part of the value must be defined by its contexts. */
+ * within RDF canonicalisation ("Data Integrity ECDSA Cryptosuites", 3.2).
+ *
+ * A member that no JSON-LD context defines yields no RDF, and so is not signed. With `cover_all`,
+ * such a member is an error. Callers pass true for the document, and false for the proof's
+ * options. */
 static enum fc_err append_value_hash(struct fc_proofs *verifier, const struct fc_suite *suite,
                                      const struct fc_json_view *value, bool cover_all, bool sha384,
                                      struct fc_buf *out)

@@ -99,8 +99,10 @@ static enum fc_err try_subject(const struct fc_proofs *verifier, const struct de
     return err;
 }
 
-/* Tries the payloads listed at the top: the subject's "hash", then both hashes, then the document's
- * hash in hexadecimal. */
+/* Verifies the signature and sets the verdict. A detached JWS does not contain what it signs, so
+ * each payload listed at the top of this file is rebuilt and tried: first the subject's "hash",
+ * then the standard pair of hashes, and then the document's hash in hexadecimal. The argument
+ * `false` selects SHA-256. */
 static enum fc_err try_payloads(struct fc_proofs *verifier, const struct fc_suite *suite,
                                 const struct fc_json_view *proof, const struct detached *jws,
                                 const struct fc_did_key *key, struct fc_credential *verdict)

@@ -17,7 +17,9 @@ struct fc_proofs {
     /* The arena ran out of memory while a string was copied, so the verdicts cannot be relied
      * on. */
     bool copy_failed;
-    struct fc_buf hashes[2]; /* cached document hashes: SHA-256, SHA-384; empty until needed */
+    /* The document's hash, cached for its other RDF proofs. Element 0 is the SHA-256 hash, and
+     * element 1 the SHA-384 hash. Each is empty until a proof needs it. */
+    struct fc_buf hashes[2];
     /* After a failure, the URL of the unusable JSON-LD context, or the name of the part of the
      * document that no context defines. */
     struct fc_buf gap;
