@@ -43,6 +43,7 @@ static void apply_charter(struct fc_certificate *certificate, const struct fc_ha
     certificate->not_after_ms = certificate->not_before_ms + terms->days * day_ms;
 }
 
+/* Returns the number for a new incarnation of the participant's feed. */
 static uint16_t next_incarnation(const struct fc_ledger *ledger, const struct fc_hash *participant)
 {
     return (uint16_t)(fc_ledger_last_incarnation(ledger, participant, FC_SKIPPED_INCARNATIONS_MAX) +
@@ -81,7 +82,8 @@ static void apply_terms(struct fc_certificate *certificate, const struct fc_ledg
         removed ? next_incarnation(ledger, &before.id) : current->incarnation;
 }
 
-/* The recovery key identifies the participant: only an application with that key can renew it. */
+/* Checks that the applicant owns the participant id that it asks for, and prints why not. A known
+ * participant must present the recovery key that is in its certificate. */
 static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
                                 const struct fc_ledger *ledger, const struct fc_certificate *wanted)
 {

@@ -3,6 +3,9 @@
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/jsonld/jsonld.h"
 
+/* The state of converting JSON-LD to RDF. `rdf` collects the statements, and `gap` receives the
+ * name of the context or term that caused an error. The other members are copied from
+ * fc_graph_options. */
 struct reader {
     struct fc_rdf *rdf;
     struct fc_buf *gap, *approximation;
@@ -89,6 +92,7 @@ static enum fc_err read_statements(struct reader *reader, struct fc_span text,
     while (err == FC_OK && more)
         err = fc_ld_next(ld, add_statement, reader, &more);
     if (err == FC_E_BOUND && ld)
+        /* Copy the processor's message to `limit`, without a line or column. */
         fc_rdf_say(limit, 0, 0, "%s", fc_ld_fault(ld)->text);
     fc_ld_destroy(ld);
     return err;

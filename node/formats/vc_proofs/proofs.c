@@ -1,3 +1,7 @@
+/* Each proof is verified separately, and verify_all() combines the verdicts. A verdict is a struct
+ * fc_credential. fc_verdict() sets its state and reason, and fc_verdict_copy() is a truncating
+ * string copy. fc_rdf_say() sets an error's message unless it has one already; the two zeros stand
+ * for no line and column. */
 #include "node/formats/vc_proofs/proofs.h"
 
 #include <string.h>
@@ -282,8 +286,9 @@ static void require_issuer_proof(const struct fc_proofs *verifier, const char *i
         fc_verdict(out, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, NULL, NULL);
 }
 
-/* Verifies all proofs. The worst verdict, which has the highest state, wins; among equals, that of
- * the issuer's first proof. The earliest expiry of any proof applies. */
+/* Verifies all proofs, and stores the worst verdict in `out`; a higher state is worse. If several
+ * proofs share that state, the issuer's first proof is preferred. The result expires when the first
+ * of the proofs does. */
 static enum fc_err verify_all(struct fc_proofs *verifier, struct fc_credential *out)
 {
     const char *issuer = party_id(verifier, verifier->presentation ? "holder" : "issuer");

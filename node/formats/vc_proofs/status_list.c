@@ -104,8 +104,9 @@ static enum fc_err read_bits(const char *text, struct fc_status_list *list)
 struct search {
     const struct fc_standing_source *source;
     const char *issuer;
-    /* The best list so far. Until a valid one is found, its `gap` says why the candidate that came
-     * closest was refused; higher values are closer. */
+    /* The best list so far. Until a valid one is found, `best->gap` holds the reason to report. The
+     * reasons are numbered in the order of the checks, so the highest belongs to the candidate that
+     * passed the most checks. */
     struct fc_status_list *best;
 };
 
