@@ -111,21 +111,20 @@ static struct fc_hash hash_of_key(const struct fc_key *key)
     return hash;
 }
 
-/* The URL in a certificate "speaks for" the did:web identifiers whose documents it controls.
- * https://example.org speaks for all DIDs on that host, and https://example.org/a for a single one.
- * These two URLs overlap, whereas https://example.org/a and https://example.org/b do not. An
- * overlap between members must be noticed, because an offer's labels count in the feed of any
- * member who speaks for its issuer.
+/* The hashes by which overlapping URLs are found.
  *
- * The index can only find equal hashes. So each URL is stored under `exact` and `on_host`, and
- * overlaps are found by looking up `overlap`:
- * - A whole host looks for the `on_host` that all single DIDs on it share.
- * - A single DID looks for the `exact` of the whole host.
- * Hashes that do not apply are zero. */
+ * The URL in a certificate "speaks for" the did:web identifiers whose documents it controls. A
+ * site, https://example.org, speaks for all DIDs on that host. A path, https://example.org/a,
+ * speaks for one. So a site overlaps with each of its paths, but two paths do not overlap.
+ * Governors must be told of an overlap, because an offer's labels count in the feed of any member
+ * who speaks for its issuer.
+ *
+ * The index can only find equal hashes, so all paths on a host are also stored under one common
+ * hash. A site looks up that common hash, and a path looks up the hash of its site. */
 struct did_traits {
-    struct fc_hash exact;   /* equal for two URLs that speak for the same DIDs */
-    struct fc_hash on_host; /* equal for all URLs that speak for one DID on this host */
-    struct fc_hash overlap; /* the hash to look up */
+    struct fc_hash exact;   /* stored in the index: identifies the site or the path */
+    struct fc_hash on_host; /* stored in the index: a path's common hash; zero for a site */
+    struct fc_hash overlap; /* looked up: the common hash for a site, the site's for a path */
 };
 
 static struct did_traits did_traits_of(struct fc_span url)
@@ -264,6 +263,7 @@ enum fc_err fc_duplicates_add(struct fc_duplicates *index, const struct fc_recor
     return insert_traits(index, &pending.wanted, "applicant") ? FC_OK : FC_E_NOMEM;
 }
 
+/* Returns a holder of the trait `hash` other than `participant`, or NULL if there is none. */
 static const struct holder *other_holder(const struct fc_duplicates *index, struct fc_hash hash,
                                          const struct fc_hash *participant)
 {

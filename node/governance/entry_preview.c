@@ -128,6 +128,8 @@ void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *r
     fc_client_close(client);
 }
 
+/* The context of put_key(). `lift` says that the record ends a block, and so names no version to
+ * compare. `found` is set if the node has the entry. */
 struct json_preview {
     struct fc_json *json;
     const struct fc_takedown *takedown;

@@ -202,10 +202,12 @@ static bool index_members(struct reader *reader)
         const struct fc_certificate *certificate = &participant.certificate->certificate;
         *member = (struct member){participant.id, certificate->recovery_key, certificate->feed_key,
                                   certificate->url, false};
+        /* tsearch() inserts `member` unless the tree has an equal element. It returns the slot of
+         * whichever is in the tree. */
         struct member **same = tsearch(member, &reader->members_by_recovery_key, by_recovery_key);
         if (!same)
             return false;
-        *same = member; /* the last one wins */
+        *same = member; /* replaces any earlier member with this recovery key */
         if (!tsearch(member, &reader->members_by_feed_key, by_feed_key))
             return false;
         if (participant.revocation)
