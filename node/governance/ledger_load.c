@@ -85,7 +85,8 @@ static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* Pins `charter` and its ancestors, which settles any dispute in their favour. */
+/* Makes the ledger follow `charter` rather than any rival, by pinning that charter and each of its
+ * ancestors. `file` has the records from which the ledger was loaded, and may be empty. */
 enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_record_file *file,
                                  const struct fc_hash *charter)
 {
@@ -198,6 +199,7 @@ static enum fc_err add_records(struct fc_client *client, enum fc_ledger_scope sc
     return err;
 }
 
+/* Adds the node's records to the ledger, and then retries those that the ledger refused. */
 static enum fc_err download_records(struct fc_client *client, enum fc_ledger_scope scope,
                                     struct fc_ledger *ledger)
 {
@@ -268,12 +270,14 @@ enum fc_exit fc_ledger_load_of_node(struct fc_cli *cli, bool optional, enum fc_l
     return status;
 }
 
+/* Loads a ledger with all record types through an open client. */
 enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
                                 struct fc_ledger **ledger)
 {
     return fc_ledger_load_from(cli, client, FC_LEDGER_ALL, ledger);
 }
 
+/* Connects to this home's node, and loads a ledger with all record types. */
 enum fc_exit fc_governance_of_node(struct fc_cli *cli, bool optional, struct fc_ledger **ledger)
 {
     return fc_ledger_load_of_node(cli, optional, FC_LEDGER_ALL, ledger);

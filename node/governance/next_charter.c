@@ -112,6 +112,8 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
         struct fc_next_charter old;
         if (!fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &old))
             continue;
+        /* Two copies of a draft have the same hash even if their signatures differ. Keep the copy
+         * with more signatures, and the carry list from whichever copy has one. */
         if (fc_hash_eq(&old.record->hash, &best_copy->hash)) {
             if (old.record->signature_count > best_copy->signature_count)
                 best_copy = old.record;

@@ -21,7 +21,7 @@ static enum fc_exit add_key(struct fc_cli *cli, struct fc_own_keys *own, const c
     if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", is_file ? name : in_home);
     } else if (charter && !fc_proof_governs(charter, &key.public_key)) {
-        status = FC_EXIT_OK; /* a retired or future governor's */
+        status = FC_EXIT_OK; /* skip the key of a retired or future governor */
     } else if (key.has_command && own->choice != FC_KEY_BY_OPTION) {
         fc_cli_note(cli, "the key %s signs by running a command: to use it, add --key %s", name,
                     name);
