@@ -121,7 +121,7 @@ static enum fc_err attempt_download(struct fc_page_download *download,
     struct fc_fetch_request request = *wanted;
     struct fc_file_draft draft;
     uint64_t disk_limit = fc_page_file_size_limit(folder);
-    /* Harvesters that build their own requests have the lower limit. */
+    /* A harvester that sends POST requests has the lower limit. */
     uint64_t size_limit =
         download->setup->harvester->build_post_body ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
     enum fc_err err = fc_page_file_open(folder, download->file, &draft);
@@ -135,6 +135,8 @@ static enum fc_err attempt_download(struct fc_page_download *download,
     err = fc_credential_fetch(download->setup->credential, download->setup->url, download->fetch,
                               &request, NULL, &download->head, &download->status, error);
 
+    /* `err` is the result of the request, and `close_err` that of saving the file. The file is kept
+     * only if there is a body. */
     bool has_body = err == FC_OK && download->status != 304;
     download->bot_check = NULL;
     enum fc_err close_err = fc_file_draft_close(&draft, 0600, has_body);

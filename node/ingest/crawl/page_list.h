@@ -36,8 +36,8 @@ FC_MUST_USE enum fc_err fc_page_set_headers(struct fc_crawl_page *page, const ch
 /* Records the URL after redirects. `url` may be NULL or "" if there were none. */
 FC_MUST_USE enum fc_err fc_page_set_redirect(struct fc_crawl_page *page, const char *url);
 
-/* Adds a link to a following page. Duplicates are skipped only among the first few links; the crawl
- * ignores the rest. */
+/* Adds a link to a following page. The URL is compared only with the page's first few links, so it
+ * may be added twice. That is harmless, because the crawl queues each URL once. */
 FC_MUST_USE enum fc_err fc_page_add_link(struct fc_crawl_page *page, const char *url);
 void fc_page_list_free(struct fc_crawl_page *pages, size_t count);
 

@@ -70,7 +70,9 @@ static bool has_lost_guessed_page(const struct fc_download *download)
     return false;
 }
 
-/* Fills in `coverage` from a finished download. */
+/* Fills in `coverage` from a finished download, and sorts its inventory. `total_min` and
+ * `total_max` are the smallest and largest totals that the pages announced. The first sign of
+ * skipped records becomes `coverage->doubt`. */
 static void assess_coverage(struct fc_coverage *coverage, const struct fc_harvest_state *state,
                             struct fc_download *download)
 {
@@ -209,10 +211,10 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest
 
     download->reread = download->reread || awaits_confirmation(state) ||
                        state->mapping_version != mapping_version();
-    /* Pass on the hash of the last harvest's pages, so that the download can skip the conversion if
-     * it gets the same pages (`download->repeated`). That requires a last harvest that was complete
-     * and left no entry absent. Its `feed_digest` is 0 if it cannot be repeated for another
-     * reason. */
+    /* If the server sends the same pages as last time, the download can skip their conversion and
+     * set `download->repeated`. Giving it the old pages' hash permits that. The last harvest must
+     * have been complete, and have left no entry absent. It must also have stored a `feed_digest`,
+     * which it does only if its result can be reused. */
     if (state->feed_digest && !download->reread && state->complete_ms > 0 &&
         state->absences.count == 0)
         download->known_digest = state->pages_digest;
