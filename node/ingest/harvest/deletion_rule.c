@@ -153,11 +153,16 @@ static enum fc_err scan_feed(struct pass *pass,
 
 /* -- evidence ---------------------------------------------------------------------------------- */
 
-/* Sets `may_be_skipped`. A record that was skipped without an identifier may be any of the missing
- * entries, so it normally protects all of them. But a permanently broken record must not prevent
- * deletions for ever. So the state keeps a baseline: the number that were skipped while no entry
- * was missing. There is no protection if the skipped records are within that baseline, and also
- * fewer than the missing entries. */
+/* Decides whether the missing entries may just be unreadable records, and sets `may_be_skipped`. If
+ * so, this harvest does not count towards their absences.
+ *
+ * A record that was skipped without an identifier could be any missing entry. But one permanently
+ * broken record must not prevent deletions for ever. So the state keeps a baseline: the number of
+ * records that were skipped while no entry was missing. This function also updates it.
+ *
+ * The harvest counts only if the skipped records are within the baseline, and are fewer than the
+ * missing entries. With a baseline of 1, it counts if 1 record is skipped and 3 entries are
+ * missing, but not if 2 are skipped. */
 static void assess_skipped(struct pass *pass)
 {
     const struct fc_deletion_rule *rule = pass->rule;
@@ -213,8 +218,12 @@ static enum fc_err collect_control(void *ctx, const struct fc_message_entry *mes
     return FC_OK;
 }
 
-/* Withdraws the proof by absence from records that their own address still serves, because a list
- * can have gaps that its total does not show. */
+/* Makes a last check before entries are deleted for their absence alone, because a source's list
+ * can have gaps that its total does not show. Each record is requested at its own address. The
+ * deletion is postponed in three cases:
+ * - The source serves the record.
+ * - The server does not answer, and fewer than ABSENCES_UNANSWERED harvests have lacked the record.
+ * - The source served the record when it was last asked. */
 static void spare_live_records(struct pass *pass)
 {
     for (size_t i = 0; i < pass->absences.count; i++) {

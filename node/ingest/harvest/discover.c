@@ -337,6 +337,8 @@ static enum fc_err probe_alternatives(struct search *search)
     return FC_E_MISSING;
 }
 
+/* Runs all steps, and chooses the message for a failure. `refusal` and `status` start as those of
+ * the given URL. They are copied because later probes overwrite them in `search`. */
 static enum fc_err run_search(struct search *search)
 {
     struct fc_discovery *discovery = search->discovery;

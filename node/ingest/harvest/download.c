@@ -77,8 +77,11 @@ static uint64_t digest_page(uint64_t digest, const char *timestamp_prefix,
     return fc_get_be64(fc_hasher_end(&hasher).b);
 }
 
-/* The crawler's callback: validates a page and collects its links. The first page is usually the
- * only one, and large, so it is parsed straight into the catalogue. */
+/* The crawler's callback: validates a page and collects its links.
+ *
+ * A page is normally parsed into a scratch catalogue here, and parsed again by assemble_catalogue.
+ * But the first page is usually the only one, and large. To parse it only once, it goes straight
+ * into the download's catalogue. */
 static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
                                 struct fc_crawl_page *page, struct fc_error *error)
 {
