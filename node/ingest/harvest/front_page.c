@@ -167,6 +167,9 @@ static bool link_mentions_segment(const char *link, const char *segment)
     return false;
 }
 
+/* Guesses from the two URLs whether the catalogue at `link` is about this page alone. The first of
+ * four tests that applies decides. They look at the page's query, its name, its collection, and the
+ * catalogue's folder. */
 enum fc_front_page_link fc_front_page_classify_link(const char *page, const char *link)
 {
     char folder[FC_FETCH_URL_BYTES], other[FC_FETCH_URL_BYTES];

@@ -409,9 +409,14 @@ static enum fc_err decide_other_audience(struct decision *decision, struct candi
                                 fc_span_str(candidate->key));
 }
 
-/* Sets the candidate's verdict. It is adopted if the operator asked for a takeover, if the source
- * claimed its key earlier and could have published it, or if a first harvest recognises it.
- * Otherwise it counts as published by hand. */
+/* Sets the candidate's verdict from its stored document. The first case that applies decides:
+ * 1. A restricted offer whose audience would change is left to decide_other_audience.
+ * 2. An entry that was published independently of another federation's record is left alone.
+ * 3. The entry is adopted if the operator asked for a takeover, and the source has a record to
+ * publish for it.
+ * 4. It is adopted if the source claimed the key earlier, and could have published the document.
+ * 5. In a first harvest, a document that looks harvested is left to decide_on_first_harvest.
+ * 6. Any other entry counts as published by hand. */
 static enum fc_err decide_on_document(struct decision *decision, struct candidate *candidate,
                                       struct fc_span document)
 {
@@ -474,6 +479,8 @@ static enum fc_err apply_verdict(struct decision *decision, const struct candida
                                 fc_span_str(candidate->key));
 }
 
+/* Fills in the result. The keys that the source would publish, but that are neither in the feed nor
+ * its own, become `absent` and are claimed. Each candidate is adopted or becomes foreign. */
 static enum fc_err apply_verdicts(struct decision *decision)
 {
     const struct fc_ownership_request *request = decision->request;

@@ -120,6 +120,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool an
     fc_harvest_keys_sort(&comparison.keys);
     fc_harvest_keys_sort(&comparison.content_hashes);
 
+    /* `false` rules out a harvest of changes, because the comparison needs all records. */
     if (err == FC_OK)
         err = fc_coverage_download(&crawl->coverage, &crawl->state, authenticated, false, error);
     if (err == FC_OK && !authenticated->crawl.unchanged)
