@@ -173,9 +173,13 @@ static enum fc_err add_deleted_since(const struct fc_publisher *publisher, fc_ve
     return err;
 }
 
-/* `absent` holds the keys that the source would publish and the feed lacks. Adds to `deleted` those
- * that the feed once had, as public entries or as restricted offers. `*is_certain` is false if the
- * node lacks the reading key (FC_E_DENIED). */
+/* Finds the deleted entries that the source would bring back. `absent` holds the keys that the
+ * source would publish and the feed lacks. Such a key is added to `deleted` if the feed once had
+ * it: either the backup lists it, or the feed's history shows its deletion.
+ *
+ * A restricted offer appears in both places under an encrypted key, so that form is looked up too.
+ * The node needs the reading key to compute it. Without one it answers FC_E_DENIED, and
+ * `*is_certain` becomes false. */
 static enum fc_err find_deleted(const struct fc_ownership_request *request,
                                 const struct fc_harvest_keys *absent,
                                 struct fc_harvest_keys *deleted, bool *is_certain)

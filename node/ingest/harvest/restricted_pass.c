@@ -195,6 +195,13 @@ static enum fc_err delete_remaining(
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* The pass has three steps, each with its own result:
+ * 1. Publish to the group, and delete the offers left in former groups (`err`).
+ * 2. Save the source's restricted keys (`save_err`).
+ * 3. Delete the public entries that have become private (`delete_err`).
+ *
+ * The later steps run even if the first fails, so that the source still owns what it has published,
+ * and nothing private stays public. The first error is returned. */
 enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct fc_harvest *plan)
 {
     struct fc_publisher *publisher = plan->publisher;
@@ -205,12 +212,14 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     if (pass->crawled)
         err = publish_to_group(pass, plan, &new_keys);
 
-    /* Delete the source's offers that are still in a former group. That is safe only if all records
-     * were read, so that each could move to its new audience. For a source without a group, this
-     * depends on the public pass, and `plan->part` says that it read only a part. */
+    /* An offer can move to its new audience only if its record was read. If the source has a group,
+     * the crawl with the credential reads the records. Otherwise the public pass does, and
+     * `plan->part` says that it missed some. */
     const bool saw_all_records =
         group ? pass->crawled && !pass->crawl.coverage.partial : !plan->part;
     if (err == FC_OK && saw_all_records)
+        /* Delete the source's offers that are still in a former group; fc_held_for_others lists the
+         * offers outside the current one. */
         err = delete_remaining(pass, plan, &pass->own_keys, fc_held_for_others);
 
     /* After a partial or failed pass, the source keeps its earlier keys too. */

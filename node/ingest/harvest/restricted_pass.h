@@ -1,12 +1,11 @@
 /* The second pass of a harvest, which publishes to the source's group every record that is not
- * public. The source's folder keeps only hashes of these records:
+ * public. The source's folder keeps only hashes of these records, in three files:
+ * - `restricted_keys` lists the entries that this pass has published (source_keys.c).
+ * - `restricted_ledger` holds what it remembers between harvests (state.h).
+ * - `restricted_offers` holds a connector's offer ids (node/ingest/harvesters/offer_ids.h).
  *
- *     restricted_keys     like `keys` (node/ingest/harvest/source_keys.c)
- *     restricted_ledger   like `ledger` (node/ingest/harvest/state.h)
- *     restricted_offers   a connector's offer ids (node/ingest/harvesters/offer_ids.h)
- *
- * Messages that may quote a record are notes to the reporter; they never reach the stored report.
- */
+ * A message that may quote a record goes only to the reporter, which shows the harvest's progress.
+ * It never reaches the stored report. */
 #ifndef FC_NODE_INGEST_HARVEST_RESTRICTED_PASS_H
 #define FC_NODE_INGEST_HARVEST_RESTRICTED_PASS_H
 
