@@ -17,8 +17,10 @@
 struct fc_absence {
     struct fc_hash key;
     uint8_t harvests; /* complete harvests that lacked it */
-    uint8_t probes;   /* requests for its own address that did not show it to be gone */
-    uint8_t proven;   /* an fc_absence_proof; not 0: there is enough evidence to delete it */
+    /* The number of requests to its own address that did not show it to be gone. The two highest
+     * values are markers instead; see PROBES_WAS_LIVE in deletion_rule.c. */
+    uint8_t probes;
+    uint8_t proven; /* an fc_absence_proof; not 0: there is enough evidence to delete it */
 };
 
 /* STATED means that the source reported the deletion, or answered that the record is gone. ABSENT
@@ -56,10 +58,11 @@ struct fc_harvest_state { /* all zero is empty */
     bool anonymous_refused;
     /* The last harvest made everything public that the token or password can read. */
     bool published_all;
-    bool had_warnings; /* converting the last complete harvest's pages gave warnings */
+    /* Converting the last complete harvest's pages gave warnings. */
+    bool had_warnings;
     bool server_clock; /* `since_ms` is by the server's clock */
     bool had_total;    /* the last complete harvest announced a total */
-    /* The last harvest made public only what the source also shows without them
+    /* The last harvest made public only what the source also shows without the token or password
      * (FC_SOURCE_FILTERED). */
     bool was_filtered;
 };

@@ -45,11 +45,16 @@ static enum fc_err remember_refusal(struct fc_harvest_work *work, enum fc_err cr
 }
 
 /* Crawls the source with its credential, and puts the entries that the anonymous crawl lacked in
- * `work->held_back`. `crawl_err` is the result of the anonymous crawl.
+ * `work->held_back`. `crawl_err` is the result of the anonymous crawl. That crawl counts as refused
+ * if it got a 401 or 403 (FC_E_DENIED), a 404 (FC_E_MISSING), or something unreadable such as a
+ * login page (FC_E_FORMAT).
  *
- * That crawl counts as refused if it got a 401 or 403 (FC_E_DENIED), a 404 (FC_E_MISSING), or
- * something unreadable such as a login page (FC_E_FORMAT). A source that refuses it but answers the
- * credential has nothing public. */
+ * If the second crawl runs, there are four outcomes:
+ * - Both crawls succeed: the entries that only the second one got are private.
+ * - Only the second succeeds: the source has nothing public.
+ * - Only the first succeeds: the public records are published, and the failure is kept in
+ *   `work->private_crawl_error`.
+ * - Neither succeeds: the harvest fails with the second crawl's error. */
 static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_err crawl_err)
 {
     struct fc_download *download = &work->download;
@@ -185,7 +190,9 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
         return err;
 
     work->download.harvester = fc_harvester(source->kind);
-    if (source->access == FC_SOURCE_RESTRICTED) { /* as if it refused anonymous requests */
+    /* A source that is restricted as a whole gets no anonymous crawl. It is treated as if that
+     * crawl had been refused. */
+    if (source->access == FC_SOURCE_RESTRICTED) {
         work->download.crawl.folder = work->download.folder;
         return find_private_entries(work, FC_E_DENIED);
     }
