@@ -131,8 +131,10 @@ static enum fc_err drop_records_from_own_federation(struct fc_harvest_work *work
     return err;
 }
 
-/* Deletes the entries that this source published and now shows only to the credential. The limit on
- * deletions does not apply: it guards against a broken catalogue, and this one was just read. */
+/* Withdraws the public entries that the source now shows only with its credential, and removes them
+ * from `work->old_keys`. If the source has a group, they are handed to the restricted pass, which
+ * moves them there. Otherwise they are deleted. The limit on deletions does not apply, because it
+ * guards against a broken catalogue, and this one was just read. */
 static enum fc_err withdraw_private(struct fc_harvest_work *work)
 {
     const struct fc_harvest_names *hidden = &work->held_back.hidden;

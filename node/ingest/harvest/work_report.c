@@ -132,6 +132,8 @@ static void explain_problem(struct fc_harvest_work *work)
         fc_error_clear(&work->error);
 }
 
+/* Sets the source's outcome, its message and the time of its next harvest. FC_SOURCE_PARTLY means
+ * that the harvest succeeded but has a problem to report. */
 static void set_result(struct fc_harvest_work *work, enum fc_err err)
 {
     struct fc_source *source = work->source;
