@@ -1,9 +1,13 @@
-/* The parts of `review` that deal with work forwarded from other nodes. */
+/* The parts of `fedcat review` that deal with work forwarded from other nodes: adding their charter
+ * drafts, and choosing between certificates that governors on different nodes have drafted for the
+ * same participant. The functions are declared in review_queue.h. */
 #include "node/governance/review_queue.h"
 #include "node/state/home/hash_folder.h"
 
 #include <stdlib.h>
 
+/* Adds the drafts of the next charter that arrived over HTTP. They are stored in a folder of the
+ * home, in files that are named by hash. */
 enum fc_exit fc_review_add_drafts(struct fc_cli *cli, const struct fc_ledger *ledger,
                                   struct fc_review *review)
 {
@@ -56,6 +60,7 @@ static bool supersedes(const struct fc_review_item *item, const struct fc_review
     return is_preferred && !fc_hash_is_zero(&first) && fc_hash_eq(&first, &second);
 }
 
+/* Where certificates differ only in their start time, removes all but the preferred one. */
 void fc_review_keep_one_certificate(struct fc_review *review)
 {
     for (size_t i = review->count; i-- > 0;) {

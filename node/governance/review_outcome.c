@@ -70,6 +70,7 @@ enum fc_exit fc_outcome_submit(struct fc_cli *cli, const struct fc_review *revie
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "cannot collect the fully signed records");
     else if (*count > 0)
+        /* A rival charter is not allowed, and the outcome of each record is not needed. */
         status = fc_rotation_submit(cli, fc_buf_span(&complete), false, NULL);
     fc_buf_finish(&complete);
     return status;
@@ -146,8 +147,8 @@ static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
 {
     struct fc_member_client *member = NULL;
     size_t sent_for_broadcast = 0, sent_for_review = 0;
-    enum fc_exit last = fc_member_open(cli, url, &member);
-    enum fc_exit status = last; /* the first failure */
+    enum fc_exit last = fc_member_open(cli, url, &member); /* the result of the latest step */
+    enum fc_exit status = last;                            /* the first failure */
     /* Continue after the node refuses an item, but not after any other failure. */
     for (size_t i = 0; i < review->count && (last == FC_EXIT_OK || last == FC_EXIT_REFUSED); i++) {
         const struct fc_review_item *item = &review->items[i];

@@ -213,7 +213,8 @@ static bool check_undecided(const struct fc_cli *cli, const struct fc_ledger *le
     return !outranked && !fc_cosigned_is_settled(ledger, record);
 }
 
-/* Notes whether this one copy of the record has enough signatures by itself. */
+/* If `record` has enough signatures without those of other copies, sets `came_complete` in the
+ * review's item for it. */
 static void mark_if_complete(struct fc_review *review, const struct fc_record *record,
                              const struct fc_ledger *ledger)
 {
@@ -385,6 +386,7 @@ bool fc_review_is_on_hold(const struct fc_review_item *item)
     return item->readmits && !item->chosen && !(item->named && item->came_complete);
 }
 
+/* Recomputes each item's `tally` and `signed_here`. `keys` are the governor keys in use. */
 void fc_review_count_signatures(struct fc_review *review, const struct fc_ledger *ledger,
                                 const struct fc_key *keys, uint32_t key_count)
 {

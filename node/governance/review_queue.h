@@ -1,8 +1,11 @@
 /* The list of items that `fedcat review` offers a governor for signing: applications, records that
  * lack signatures, and renewals of expiring certificates.
  *
- * Records received over HTTP wait in HOME/applications/. Records that still lack signatures after a
- * review are saved in the review's "output file". */
+ * A review has three stages. First it collects items from HOME/applications/, where records
+ * received over HTTP wait, from files named on the command line, and from the ledger. Copies of one
+ * record become one item with all their signatures. Next the items are shown with any warnings, and
+ * the governor chooses which to sign. Finally the complete records are submitted, and those that
+ * still lack signatures are saved in the review's "output file" (review_outcome.h). */
 #ifndef FC_NODE_GOVERNANCE_REVIEW_QUEUE_H
 #define FC_NODE_GOVERNANCE_REVIEW_QUEUE_H
 
@@ -21,6 +24,7 @@ struct fc_review_item {
     /* The id that is shown to the governor, which normally stays the same after signing. The option
      * --only accepts either id. */
     struct fc_hash stable_id;
+
     /* Where the item comes from:
      * - "application": a certificate drafted here for an applicant;
      * - "signature": an existing record, to be co-signed;
@@ -28,29 +32,37 @@ struct fc_review_item {
      * - "takedown": see fc_review_add_blocked;
      * - "lapsed": a repeat of a decision that lost its force when the charter changed. */
     const char *kind;
+
     /* For a charter, the record that lists the decisions that stay in force under it. Otherwise
      * empty. */
     struct fc_buf carry_list;
     struct fc_buf record;            /* the record to sign */
     struct fc_record parsed;         /* `record`, parsed */
     struct fc_signature_tally tally; /* how many signatures it has and needs */
-    bool signed_here;                /* all the governor keys in use have signed it */
-    bool received_over_http;         /* received over HTTP and stored only in applications/ */
+
+    bool signed_here;        /* all the governor keys in use have signed it */
+    bool received_over_http; /* received over HTTP and stored only in applications/ */
     bool saved; /* it was read from the output file, and stays there even without a signature */
-    bool declined_here; /* one of those keys has declined it */
+    bool declined_here; /* one of the governor keys in use has declined it */
     bool chosen;        /* the governor chose to sign it */
+
     /* Warnings from duplicates.h. `duplicates` has a line for each other participant with the same
      * name, URL or key. `shared_site` has a line if the URL is on another participant's site.
      * `conflicts` has both as a JSON array. */
     struct fc_buf duplicates;
     struct fc_buf shared_site;
     struct fc_buf conflicts;
-    bool named;         /* from a file on the command line */
-    bool came_complete; /* a single copy had enough signatures, without merging */
-    bool readmits;      /* it lifts a revocation */
+
+    /* These three flags decide whether a readmission is held back; see fc_review_is_on_hold.
+     * `named` says that the item came from a file named on the command line. */
+    bool named;
+    bool came_complete; /* one copy had enough signatures before any merging */
+    bool readmits;      /* the item is a certificate that lifts a revocation */
+
     /* For the kind "lapsed", the original record. Otherwise empty. */
     struct fc_buf lapsed;
     bool unverified; /* no current governor signed `lapsed` */
+
     /* A large dataset is split into several entries, its "parts", each of which needs its own
      * takedown. Only the dataset's takedown is shown. In a part's item, this is the `id` of the
      * dataset's item; otherwise it is zero. */
@@ -111,9 +123,10 @@ void fc_review_assign_ids(struct fc_review *review);
 /* Whether one of the item's ids starts with these four or more digits. */
 bool fc_review_has_id(const struct fc_review_item *item, const char *prefix);
 
-/* Returns whether the item is a readmission that must not be submitted yet. Its merged copies may
- * have enough signatures, but these could date from before the revocation. The hold ends if the
- * governor chooses to sign it, or names a file with a fully signed copy. */
+/* Returns whether the item is a readmission that must not be submitted yet. Old signatures, made
+ * before the participant was revoked, could otherwise be merged into a complete certificate that
+ * lifts the revocation. The hold ends if the governor chooses to sign the item, or names a file
+ * with a fully signed copy. */
 bool fc_review_is_on_hold(const struct fc_review_item *item);
 
 /* Recounts the signatures and marks the items that these keys have signed. */

@@ -58,6 +58,8 @@ static enum fc_err count_omissions(const struct fc_rotation_guard *guard,
     return err;
 }
 
+/* Prints the decisions that the draft omits, and sets `*count` to their number. The first pass only
+ * counts them, because the heading gives the number. */
 static enum fc_exit report_omissions(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_next_charter *draft, size_t *count)
 {
@@ -72,6 +74,8 @@ static enum fc_exit report_omissions(struct fc_cli *cli, const struct fc_rotatio
     return fc_cli_fail(cli, err, "cannot check the next charter");
 }
 
+/* Refuses a new draft if the ledger already has a charter with the same predecessor, unless the
+ * user allows a rival. */
 static enum fc_exit check_rival(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                 const struct fc_next_charter *draft)
 {
@@ -191,15 +195,20 @@ static bool carries_more(const struct fc_next_charter *next, const struct fc_nex
     return more;
 }
 
-/* Checks `draft` against `old`, another draft with the same predecessor from the file at `path`. If
- * `old` is complete, `draft` is always refused. The remaining check applies only if `old` is the
- * latest draft that a key has signed. `key_name` then names that key, and is NULL otherwise.
+/* Refuses `draft` if it could become a rival of `old`, an earlier draft with the same predecessor.
+ * `path` is the drafts file that contains `old`.
  *
- * Any two quorums share a governor, so there can be no rivals as long as each key signs only one
- * draft. A key may sign a second draft only if nobody will complete the first. That is so if the
- * user has abandoned it, or if it is out of date, because governors with current records then
- * refuse it. It is out of date if the new draft carries more, or if it omits decisions that are
- * known here. */
+ * If `old` is complete, `draft` is always refused. An incomplete `old` matters only if it is the
+ * latest draft that the signing key has signed. The caller then passes that key's name as
+ * `key_name`, and otherwise NULL.
+ *
+ * Any two quorums share a governor, so rivals cannot arise while each key signs only one draft. A
+ * key may therefore sign a second draft only if nobody will complete the first:
+ * - The user has given `old` up with --abandon.
+ * - `draft` carries all the decisions of `old`, and more.
+ * - `old` omits decisions that the ledger has.
+ * In the last two cases `old` is out of date, and governors with current records refuse to sign
+ * it. */
 static enum fc_exit check_earlier_draft(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                         const struct fc_next_charter *draft,
                                         const struct fc_next_charter *old, const char *key_name,
@@ -230,12 +239,11 @@ static enum fc_exit check_earlier_draft(struct fc_cli *cli, const struct fc_rota
     return FC_EXIT_REFUSED;
 }
 
-/* Checks `draft` against the other drafts in a drafts file. That is the key's own file if
- * `use_key_file` is set, and the home's otherwise. No other draft may be complete, and the latest
- * one that the key signed must be abandoned or out of date.
+/* Runs check_earlier_draft() for each possible rival of `draft` in a drafts file. The file is the
+ * signing key's own if `use_key_file` is set, and the home's otherwise.
  *
- * `name` and `key` identify the signing key. Both are NULL if nothing is being signed, and only the
- * first rule then applies. */
+ * `name` and `key` identify the signing key. Both are NULL if nothing is being signed; `draft` is
+ * then refused only if another draft is complete. */
 static enum fc_exit check_remembered(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_next_charter *draft, const char *name,
                                      const struct fc_key *key, bool use_key_file)
@@ -356,6 +364,7 @@ enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotati
     enum fc_exit status = fc_rotation_check_draft(cli, guard, &unsigned_draft);
     if (status == FC_EXIT_OK)
         status = check_with_node(cli, guard, &unsigned_draft);
+    /* No key is signing, so only the home's drafts file is checked and updated. */
     if (status == FC_EXIT_OK)
         status = check_remembered(cli, guard, draft, NULL, NULL, false);
     if (status != FC_EXIT_OK)
