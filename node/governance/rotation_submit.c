@@ -62,10 +62,10 @@ static enum fc_exit report_ineffective(struct fc_cli *cli, const struct fc_recor
 
         if (!fc_record_is_governed(record->type) || !held)
             continue;
-        /* A stored decision can be without effect for two reasons: it is not valid under the
-         * current charter, or a later decision overrides it. The fc_no_effect_* functions test for
-         * the second reason, and print a warning when they return true. The warning below is for
-         * when only the first applies. */
+        /* A stored decision is void if it is not valid under the current charter, or if a later
+         * decision overrides it. Both fc_no_effect_* functions test for an override; if they find
+         * one, they print a warning and return true. So a valid decision that is not overridden
+         * passes, and every other decision gets exactly one warning. */
         bool is_valid = fc_ledger_in_force(ledger, &record->hash);
         if (is_valid && !fc_no_effect_stored(cli, ledger, held))
             continue;

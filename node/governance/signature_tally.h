@@ -5,15 +5,15 @@
 #include "node/state/home/record_file.h"
 #include "store/core/ledger/ledger.h"
 
-/* A charter after the first needs a quorum of both its own and the previous governors. */
+/* `have` and `need` are the numbers of governors who have signed and who must sign. A charter after
+ * the first needs two quorums: `have` and `need` then count its own governors, and `have_before`
+ * and `need_before` count those of the previous charter. */
 struct fc_signature_tally {
-    /* The signatures that it has and needs; the *_before pair counts the previous charter's
-     * governors. */
     uint32_t have, need, have_before, need_before;
     bool on_hold;      /* set by `review`: not complete, however many have signed */
-    bool known;        /* `need` is known */
+    bool known;        /* the relevant charter was found, so `need` is set */
     bool after;        /* it is a charter after the first, so the *_before fields apply */
-    bool before_known; /* `need_before` is known */
+    bool before_known; /* the previous charter was found, so `need_before` is set */
 };
 
 /* Counts the record's valid signatures by governors, and finds how many it needs.

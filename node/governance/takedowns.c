@@ -30,7 +30,10 @@ struct writer {
     struct fc_buf *out;
 };
 
-/* Appends a takedown of the entry's current version, unless it has one. */
+/* Called for each entry that the node lists. Appends an ordinary takedown of the entry's current
+ * version, unless the ledger has one. The reason is copied from the `cause`, which is the dataset's
+ * takedown or the block that covers the entry. For example, the block "spam [rule 3: block this
+ * key]" gives the reason "spam [under block 3]". */
 static enum fc_err write_version(void *ctx, const struct fc_message_entry *found)
 {
     const struct writer *writer = ctx;
@@ -113,9 +116,9 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
     if (!read_rule(record, &takedown, &rule))
         return FC_EXIT_OK;
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &takedown.participant, &takedown.key);
-    /* `ruling` is the rule in force for this key. It need not be this very record, as long as it
-     * says the same. It must be of the same kind and, if it sets a section of the federation's
-     * settings, must name the same data. */
+    /* `ruling` is the rule in force for this key. It may be another record than the submitted one,
+     * provided that the two have the same effect. They must be of the same kind, and rules that set
+     * a section of the federation's settings must also name the same data. */
     if (ruling.rule.kind == rule.kind &&
         (rule.kind != FC_RULE_SECTION ||
          fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))

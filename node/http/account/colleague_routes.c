@@ -40,8 +40,9 @@ static void job_destroy(void *arg)
     free(job);
 }
 
-/* Creates a job that the call owns, and that fc_http_kept returns later. Returns NULL if it has
- * answered the call with an error. */
+/* Creates a job that the call owns, and that fc_http_kept returns later. `adds` and `removes`
+ * select the operation: neither lists the colleagues, and both together replace a token. Returns
+ * NULL if it has answered the call with an error. */
 static struct job *job_create(struct fc_http_call *call, bool adds, bool removes)
 {
     if ((adds || removes) && fc_http_sign_in(call)->oidc.issuer) {
@@ -101,9 +102,10 @@ static enum fc_err list_and_apply_change(struct job *job)
     if (err != FC_OK)
         return err;
 
-    /* The caller must have each of the colleague's roles to add or replace them. The same goes for
-     * removing an administrator, which could otherwise leave a role that nobody can grant any more.
-     * In all three cases, job->added holds the colleague's roles. */
+    /* An administrator may add a colleague, or replace a colleague's token, only if they have all
+     * of that colleague's roles. Removing another administrator needs the same, because a role
+     * could otherwise be left that nobody can grant. job->added has the roles to check even for a
+     * removal, since load_colleague_to_remove() copies them there. */
     const bool must_check_roles = job->adds || job->removed.roles[FC_GRANT_ADMIN];
     for (enum fc_grant_role role = 0; must_check_roles && role < FC_GRANT_ROLES; role++)
         if (job->added.roles[role] && !may_grant(job, role))
