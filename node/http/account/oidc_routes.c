@@ -112,6 +112,8 @@ static void fail_sign_in(struct fc_http_call *call, const char *error, const cha
     redirect(call, location);
 }
 
+/* Runs after redeem_code, and starts the user's session if that succeeded. A failure of either step
+ * is logged with its own message, and sends the browser to the error page. */
 static void finish_sign_in(struct fc_http_call *call)
 {
     struct attempt *attempt = fc_http_kept(call);

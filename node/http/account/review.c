@@ -165,6 +165,8 @@ static void review_draft(struct job *job)
     run_command(job);
 }
 
+/* Runs the prepared command on a job thread. If the command wrote a draft, passes the draft to
+ * `fedcat review` and then deletes it. */
 static void run_job(void *arg)
 {
     struct job *job = arg;

@@ -37,7 +37,9 @@ FC_MUST_USE enum fc_err fc_claims_apply(const struct fc_config_oidc *config,
 /* Whether the name, the e-mail address and every claim that the configuration uses are there. */
 bool fc_claims_are_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims);
 
-/* What the provider said at one sign-in: in the ID token, the access token and UserInfo. */
+/* The claims that the provider sent for one sign-in. `list` has one JSON object for each source
+ * that was read: the access token, the ID token and the UserInfo response. Only the ID token is
+ * always present. */
 struct fc_claim_sets {
     const struct fc_json_view *list[3];
     size_t count;
