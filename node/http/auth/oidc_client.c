@@ -327,6 +327,8 @@ static enum fc_err verify_signature(struct fc_oidc *oidc, const struct fc_jws *j
     return err;
 }
 
+/* The claims are checked before the signature, so that a token that is invalid anyway does not make
+ * the node fetch the provider's keys. */
 enum fc_err fc_oidc_check_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_caller *caller,
                                  const char **reason)
 {

@@ -124,8 +124,9 @@ static int compare_counts(const void *a, const void *b) /* the most frequent fir
     return compare_names(a, b);
 }
 
-/* Moves a facet's `limit` most frequent values to the front, in order, and returns how many there
- * are. */
+/* Moves the most frequent values of `facet` to the front of `tally->values`, in descending order.
+ * Returns how many to report, which is at most `limit`. Values that fewer than `min_count` packages
+ * have are left out. */
 static size_t select_most_frequent(struct tally *tally, enum fc_ckan_facet facet,
                                    uint64_t min_count, uint64_t limit)
 {
@@ -365,7 +366,9 @@ static enum fc_err show_organization(struct fc_ckan_request *request, const char
     return err;
 }
 
-/* A group's or tag's id is a hash of its name, so it is found by trying every value in use. */
+/* Writes the organisation, group or tag that the parameter "id" names, and narrows
+ * request->packages to its packages. A group's or tag's id is a hash of its name, so it is found by
+ * trying every value in use. */
 enum fc_err fc_ckan_write_facet_value(struct fc_ckan_request *request, enum fc_ckan_facet facet)
 {
     const char *text = fc_ckan_param_text(request, "id", 0);

@@ -11,6 +11,7 @@
 static enum fc_err add_any_of_clause(struct fc_query *query, enum fc_query_field field,
                                      const char *const values[])
 {
+    /* The argument `false` means that the clause is not negated. */
     enum fc_err err = fc_query_clause(query, false);
     for (size_t i = 0; values[i] && err == FC_OK; i++)
         err = fc_query_term(query, field, FC_QUERY_EQUAL, fc_span_str(values[i]));
@@ -188,6 +189,7 @@ static enum fc_err keep_group(struct fc_ckan_request *request, const struct fc_s
     enum fc_err err = fc_subset_count(request->replica, FC_FACET_THEME, docs, find_group, &group);
     if (err != FC_OK)
         return err;
+    /* Match the whole theme, not a prefix. If the group is unknown, the theme is "". */
     return fc_subset_keep_value(request->replica, FC_FACET_THEME, fc_span_str(group.theme), false,
                                 docs);
 }
