@@ -1,5 +1,11 @@
-/* One call of a CKAN action: its parameters, from the query, a form or JSON, and its response. A
- * slow action is run repeatedly, one time slice at a time, and keeps its progress here. */
+/* One call of a CKAN action: its parameters, from the query, a form or JSON, and its response.
+ *
+ * Three actions can be slow. They are run repeatedly, one time slice at a time, and each has its
+ * own members in the request:
+ * - package_search reads documents to check quoted phrases.
+ * - package_list collects the ids of all packages, which are CKAN's datasets.
+ * - resource_show waits for a background task to index the ids of resources, the packages'
+ *   files. */
 #ifndef FC_NODE_HTTP_CKAN_REQUEST_H
 #define FC_NODE_HTTP_CKAN_REQUEST_H
 

@@ -117,12 +117,12 @@ static void refuse_access(struct fc_http_call *call, unsigned status, const char
 }
 
 /* Whether an error must be sent as plain text instead of JSON. CKAN's harvester ignores the HTTP
- * status, and takes any JSON object without results for the last page. Plain text makes the harvest
- * fail instead.
- *
- * Errors 429 and 5xx are plain text for every client. Others, such as for a revoked token or a page
- * that is too large, are so only for the harvester. A 400 stays JSON: it would already occur in the
- * first harvest, which then fails because it finds no datasets. */
+ * status, and takes any JSON object without results for the last page. An error in JSON would thus
+ * silently cut its harvest short, whereas plain text makes the harvest fail.
+ * - Errors 429 and 5xx are plain text for every client.
+ * - Error 400 stays JSON. It would occur in the very first harvest, which fails if it finds
+ *   nothing.
+ * - Other errors, such as for a revoked token, are plain text only for the harvester. */
 static bool must_send_error_as_text(const struct fc_http_call *call, unsigned status)
 {
     struct fc_span value;

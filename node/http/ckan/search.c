@@ -65,7 +65,9 @@ static enum fc_err read_field_list(struct fc_ckan_request *request, struct page 
     return FC_OK;
 }
 
-/* Applies the sort key at `position` in the list. Returns false if it is not supported there. */
+/* Sets the page's order from one key of the parameter "sort". `position` is 0 for the primary key,
+ * and higher for a key that breaks ties. Returns false if the key is not supported in that
+ * position. `page->sorting` starts as BY_KEY. */
 static bool add_sort_key(struct page *page, unsigned position, struct fc_span field,
                          bool descending)
 {
@@ -203,7 +205,7 @@ static enum fc_err select_page(struct fc_ckan_request *request, const struct fc_
         return FC_OK;
     if (page->sorting != BY_KEY)
         return select_ranked_page(request, docs, page);
-    page->order.few = FC_KEY_ORDER_FEW;
+    page->order.few = FC_KEY_ORDER_FEW; /* a tuning threshold; it does not affect the result */
     enum fc_err err = fc_ckan_index_open(request->replica, &index);
     if (err == FC_OK) {
         err = fc_key_order_page(&index.matches, docs, page->order, page->start, page->count,
@@ -242,7 +244,7 @@ static enum fc_err search_packages(struct fc_ckan_request *request, struct page 
     const char *sort = fc_ckan_param_text(request, "sort", 0);
     page->rows = DEFAULT_ROWS;
     fc_query_init(&page->query);
-    page->query.limit = 0;
+    page->query.limit = 0; /* filtering needs only the set of matches, not a page of hits */
     /* A loose match has only synonyms of the typed words, and only outside its title and keywords.
      * A search normally drops loose matches if it finds better ones. Always include them here, so
      * that adding a filter never adds matches. */
@@ -309,8 +311,9 @@ static enum fc_err index_resources(void *index, struct fc_replica *replica, uint
     return fc_name_index_update(index, replica, until_us, fc_ckan_index_resource_ids, NULL);
 }
 
-/* Finds the entry of a resource. Returns FC_E_MISSING if no entry has had it, or FC_E_AGAIN while
- * the scanner brings the index up to date. */
+/* Looks up which entry has the resource `id`. If the index does not know the id, starts a
+ * background update of the index and returns FC_E_AGAIN; the action is run again when the update
+ * has finished. If the id is still unknown then, returns FC_E_MISSING. */
 static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ckan_id id,
                                    struct fc_name_index_candidate *entry)
 {
