@@ -46,11 +46,13 @@ struct candidate {
 struct grouping {
     struct fc_sheet_reading *reading;
     const char *base;
-    /* Several lookup tables in one, indexed by a digest of a kind and a text. The kinds are:
-     * - "key", "title": the index of the group with that key or title.
-     * - "old key", "old title", "old url": the key of an existing entry that has no ID.
-     * - "reformatted": the key of the entry that a reformatted ID stands for.
-     * - "named": the set of keys that the rows' IDs give as they stand. */
+    /* Several lookup tables in one map. map_get and map_put take a table's name as `kind`.
+     * - "key" maps a key to the index of the group that has it.
+     * - "title" maps a title to the index of a group that has no ID.
+     * - "old key", "old title" and "old url" map these values of a published entry that was
+     *   imported without an ID to its key.
+     * - "reformatted" maps a row's reformatted ID to the key of the entry that it stands for.
+     * - "named" is the set of keys that the rows' IDs give if they are taken literally. */
     struct fc_hash_map map;
     struct fc_buf key;            /* scratch space for compose_key and id_of_key */
     struct candidate *candidates; /* sorted */
@@ -240,6 +242,7 @@ static enum fc_err add_entry_candidates(void *arg, const char *key, struct fc_sp
     return model->err == FC_OK ? grouping->err : model->err;
 }
 
+/* Builds the sorted `candidates` from the published entries. Only the first call does anything. */
 static void collect_candidates(struct grouping *grouping)
 {
     struct fc_sheet_reading *reading = grouping->reading;
@@ -344,7 +347,9 @@ static uint32_t original_key(struct grouping *grouping, size_t row, const char *
     return 0;
 }
 
-/* Warns if a new offer may be an existing one under another ID. */
+/* Warns if a new offer may be an existing one under another ID. That is suspected if an entry that
+ * no row names has the same title and download URL, or an ID with the same numeric value. Failing
+ * that, it warns of an ID in scientific notation. */
 static void check_new_offer(struct grouping *grouping, const struct fc_sheet_group *group)
 {
     struct fc_sheet_reading *reading = grouping->reading;
@@ -467,6 +472,7 @@ static uint32_t add_row(struct grouping *grouping, size_t row, enum row_type typ
     return group_index;
 }
 
+/* Maps each of the node's values for `field` to `key`, in the table "old title" or "old url". */
 static void index_old_values(struct grouping *grouping, const struct fc_sheet_node *node,
                              enum fc_sheet_field_id field, uint32_t key)
 {

@@ -175,10 +175,11 @@ static enum fc_err check_rows_above(struct fc_sheet_reading *reading,
             has_headings = true;
     }
 
-    /* Refuse the file if an earlier row is mostly headings and has rows below it. Also refuse it if
-     * the chosen row is doubtful (it has only one known heading, or some unknown ones) and
-     * TABLE_ROWS wide rows precede it. One wide row is enough if just one of several cells is a
-     * known heading. */
+    /* The rows above count as a table in three cases:
+     * - one of them is mostly headings, and is not directly above the chosen row;
+     * - the chosen row has one known heading among several cells, and there is a wide row;
+     * - the chosen row has only one known heading or some unknown ones, and there are TABLE_ROWS
+     *   wide rows. */
     const bool doubtful = known_headings == 1 || known_headings < heading_cells;
     const size_t table_rows_min = known_headings == 1 && heading_cells > 1 ? 1 : TABLE_ROWS;
     const bool refused = has_headings || (doubtful && wide_rows >= table_rows_min);
@@ -229,8 +230,8 @@ static void record_convention_evidence(struct fc_sheet_reading *reading,
 static void choose_conventions(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
 {
     const struct fc_workbook *book = &reading->book;
-    /* The evidence of all columns, and of all but the buyers' fields. Index 0 is for numbers, and 1
-     * for dates. */
+    /* Each element is a set of conventions: element 0 for numbers, and element 1 for dates.
+     * `all_evidence` combines all columns, and `general_evidence` all but the buyers' fields. */
     unsigned all_evidence[2] = {0}, general_evidence[2] = {0};
     for (size_t row = layout->heading_row + 1; row < layout->end_row; row++)
         for (size_t i = 0; i < book->rows[row].count; i++)
