@@ -22,12 +22,15 @@ static size_t significant_digits(const char *text, size_t len)
     return count;
 }
 
+/* Parses DIGITS[.DIGITS][EXPONENT], with a point or a comma. `range` gets the lowest and the
+ * highest number that a spreadsheet program could have written as this text. */
 bool fc_local_parse_number(const char *text, double *value, double range[2])
 {
     char copy[FC_LOCAL_BYTES];
     const size_t integer_len = strspn(text, digits);
     const bool has_separator = text[integer_len] == '.' || text[integer_len] == ',';
     const size_t decimals = has_separator ? strspn(text + integer_len + 1, digits) : 0;
+    /* `exponent` points to the "E", or to the end of the text if there is none. */
     const char *exponent = decimals > 0 ? text + integer_len + 1 + decimals : text + integer_len;
     char *end;
     if (integer_len == 0 || (*exponent && *exponent != 'e' && *exponent != 'E') ||
@@ -91,6 +94,10 @@ const char *fc_local_canonical(const char *text, char out[FC_LOCAL_BYTES])
     return out;
 }
 
+/* Whether `text` may be what a spreadsheet program made of `original`. There are three cases:
+ * - a version became a date, as 1.2.3 becomes 01.02.03;
+ * - a separator was dropped, as 1.125 becomes 1125;
+ * - a number was shortened or rounded, as 1.10 becomes 1.1 and 007 becomes 7. */
 bool fc_local_is_reformatted(const char *original, const char *text)
 {
     char plain[2][FC_LOCAL_BYTES];

@@ -159,7 +159,9 @@ const char *fc_sheet_adopt_buf(struct fc_sheet_model *model, struct fc_buf *text
     return kept;
 }
 
-/* Marks the nodes that can be reached from the subject or from a detached node. */
+/* Sets `reached` on the nodes that can be reached from the subject or from a detached node, and
+ * clears it on the others. The nodes that are still to be visited form a stack, which starts at
+ * `queue` and is linked through `queued`. */
 static void mark_reached(struct fc_sheet_model *model)
 {
     struct fc_sheet_node *queue = NULL;

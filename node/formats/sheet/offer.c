@@ -31,6 +31,8 @@ static void report_missing(struct fc_sheet_reading *reading, enum fc_sheet_field
     fc_sheet_report(reading, &place, "missing_value", field != FC_COL_TITLE, "%s", message);
 }
 
+/* Applies the offer's cells to the model, and then checks that the required fields are there. A
+ * published entry that never had a title does not need one. */
 static void patch_entry(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_model *model = &reading->model;
@@ -129,6 +131,8 @@ static bool try_rows(struct fc_sheet_reading *reading)
     return valid;
 }
 
+/* Loads the entry and applies the group's rows to it. FC_OK does not mean that the offer is valid:
+ * that outcome is in `reading->failed` and `reading->skipped`. */
 static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_sheet_group *group,
                               const char *key)
 {

@@ -148,9 +148,12 @@ static bool is_legacy_export(const struct fc_sheet_reading *reading)
 }
 
 /* An offer may have several contact points, periods or price plans behind `via`, but the columns
- * show only one. Returns the link to the one that the cells resemble most, or NULL. Each equal cell
- * scores 2. The main plan, which an export shows under "Price", starts one point ahead, so that it
- * wins a tie. Plans that are listed under "Other plans" are not considered. */
+ * show only one. Returns the link to the one that the cells resemble most, or NULL. Plans that are
+ * listed under "Other plans" are not considered.
+ *
+ * Every node starts with 1 point, so that one is chosen even if nothing matches, and gets 2 for
+ * each equal cell. The main plan, which an export shows under "Price", gets 1 more and so wins a
+ * tie. */
 static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *reading,
                                                     const struct fc_sheet_property *via)
 {
@@ -245,8 +248,9 @@ static void use_as_themes(struct fc_sheet_reading *reading, struct fc_sheet_cell
         fc_sheet_set_default_cells(reading, reading->model.subject, FC_COL_THEME, cells);
 }
 
-/* For an offer that is not a service, warns about cells in the columns that only services have.
- * Returns a copy of `merged.has_column` without those columns. */
+/* For an offer that is not a service, warns about cells in the columns that only services have. The
+ * service category is an exception: its cells become themes. Returns a copy of `merged.has_column`
+ * without any of these columns. */
 static const bool *leave_out_service_cells(struct fc_sheet_reading *reading)
 {
     bool *present = fc_sheet_alloc(&reading->model, reading->slot_count * sizeof *present);
