@@ -42,6 +42,8 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     const struct fc_sheet_cell *currency_cell =
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_CURRENCY);
     char amount[FC_LOCAL_BYTES], text[FC_LOCAL_BYTES], currency[4] = "", cell_currency[4];
+    /* Below, `price` is the cell of either field. `amount` only receives output that is not
+     * needed. */
     if (!price || fc_local_is_placeholder(price->text))
         return;
 
@@ -60,9 +62,10 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     if (!currency_cell && !currency[0])
         (void)parse_number_format(reading, price, text, currency);
 
-    /* `note` is the text in the heading's brackets. */
+    /* `note` is the text in the heading's brackets. For a new offer, "EUR/month" is cut to "EUR".
+     * For an existing one it stays whole, and so is not recognised; supply_unit says why. */
     struct fc_span note = fc_span_str(price->column->meaning.note);
-    if (reading->is_new) /* "EUR/month" counts only for new offers; see supply_unit */
+    if (reading->is_new)
         note = fc_span_take(&note, '/');
     if (!currency[0] && !fc_local_parse_currency(note, currency)) {
         if (!currency_cell)

@@ -30,7 +30,12 @@ static const char *read_address(struct fc_sheet_reading *reading, const struct f
 }
 
 /* Makes the node for an agent, a place, a theme or a code. Its IRI comes from the field's list,
- * from the item if that is a URL, or from the cell's hyperlink. */
+ * from the item if that is a URL, or from the cell's hyperlink. For example:
+ * - the theme "Health" gets the listed IRI, a class and the English name as its label;
+ * - the licence "CC0" gets the listed IRI and a class;
+ * - the publisher "https://example.org" gets only that IRI;
+ * - the publisher "Acme" gets a class and a name, and is a blank node unless the cell has a
+ *   hyperlink. */
 static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
                                              const struct fc_sheet_field *field,
                                              const struct fc_sheet_cell *cell, const char *item)
@@ -41,7 +46,7 @@ static struct fc_sheet_node *read_named_node(struct fc_sheet_reading *reading,
     const char *listed_name = NULL, *iri = fc_sheet_listed_iri(model, field, item, &listed_name);
     if (!iri && !strchr(item, ' '))
         iri = fc_sheet_parse_url(model, item);
-    bool item_gave_iri = iri != NULL; /* the item itself gave the IRI */
+    bool item_gave_iri = iri != NULL; /* through the list or as a URL */
     /* The cell's hyperlink counts only if this is the cell's only item. */
     if (!iri && cell->link[0] && strcmp(item, cell->text) == 0)
         iri = fc_sheet_parse_url(model, cell->link);

@@ -16,9 +16,6 @@ static bool has_plan_name(const char *item, struct fc_span name)
            item[name.len + strspn(item + name.len, " ")] == ':';
 }
 
-/* Whether the column "Price" may describe this plan of the published entry. `others` are the cells
- * of "Other plans". A plan without a name always qualifies. A named plan qualifies only if the
- * entry has no unnamed plan, and `others` does not list it. */
 bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,
                                const struct fc_sheet_node *plan)
 {
@@ -66,6 +63,8 @@ struct charge {
     char currency[4];                 /* may be "" */
 };
 
+/* Parses one charge, such as "500 EUR/month" or "on request". Returns false after reporting an
+ * error. */
 static bool read_charge(const struct fc_sheet_item *item, const char *text, struct charge *out)
 {
     char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
@@ -115,8 +114,9 @@ static bool is_nonzero_amount(const struct charge *charge)
            strcmp(charge->amount.text, "0") != 0;
 }
 
-/* Returns the currency of both charges, else that of the main plan, or "" if none is needed.
- * Returns NULL after reporting that it is missing or that they differ. */
+/* Returns the one currency of a plan's price and fee. It is the one that either of them names, or
+ * else that of the main plan. Returns "" if neither names one and both are free or on request.
+ * Returns NULL after reporting that the currency is missing or that the two differ. */
 static const char *currency_of(const struct fc_sheet_item *item, const struct charge charges[2])
 {
     struct fc_sheet_model *model = &item->reading->model;

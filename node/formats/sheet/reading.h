@@ -59,14 +59,16 @@ struct fc_sheet_layout {
     bool has_column[FC_SHEET_SLOTS_MAX]; /* whether a column fills the slot */
 };
 
-/* A non-empty cell. It also serves as the place of a reported problem. */
+/* A non-empty cell. The struct also tells fc_sheet_report where a problem is. For that use only
+ * `row` is required, and the strings may be NULL. */
 struct fc_sheet_cell {
     struct fc_sheet_cell *next;           /* of the same slot */
     const struct fc_sheet_column *column; /* NULL if the text is a default */
     size_t row;                           /* in the workbook's rows */
     const char *text, *link;              /* `link` is the cell's hyperlink, or "" */
     enum fc_cell_kind kind;
-    uint8_t unit;          /* an index into the workbook's `units` */
+    /* Selects the text that the number format shows, such as "€". See fc_sheet_format_unit_of. */
+    uint8_t unit;
     const char *published; /* in a report: the entry's value, to compare with; or NULL */
     /* Only in reports: the field that the problem is about, if `column` is NULL. */
     enum fc_sheet_field_id field;
@@ -85,14 +87,16 @@ struct fc_sheet_group {
     uint32_t key; /* offset in `keys`, or 0 if it has no key */
 };
 
+/* The state of one import. The first part is about the whole workbook. The offers are then read one
+ * at a time, and the second part is reset for each. */
 struct fc_sheet_reading {
     const struct fc_sheet_options *options;
     const struct fc_sheet_sink *sink; /* the caller's callbacks */
     struct fc_workbook book;
-    struct fc_sheet_layout layouts[FC_WORKSHEETS_MAX];
+    struct fc_sheet_layout layouts[FC_WORKSHEETS_MAX]; /* by worksheet */
     struct fc_sheet_slot slots[FC_SHEET_SLOTS_MAX];
     size_t slot_count;
-    struct fc_sheet_group *groups;
+    struct fc_sheet_group *groups; /* one for each offer */
     size_t group_count, group_cap;
     uint32_t *next_rows;             /* by row: the next one of its offer, or 0 */
     struct fc_spill_text keys;       /* the groups' keys, each NUL-terminated */
@@ -101,7 +105,7 @@ struct fc_sheet_reading {
 
     /* The offer being read. */
     struct fc_sheet_model model;
-    struct fc_sheet_row *rows;
+    struct fc_sheet_row *rows;  /* its `row_count` rows */
     struct fc_sheet_row merged; /* the distinct cells of all its rows, except those for files */
     size_t row_count;
     bool is_new;             /* no document is published under its key */
