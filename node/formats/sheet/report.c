@@ -105,8 +105,8 @@ static void deliver(struct fc_sheet_reading *reading, const struct report *repor
         reading->sink->problem(reading->sink->ctx, &problem);
 }
 
-/* Stores a warning for later, or merges it into an earlier one. Returns false if it cannot be
- * stored and must be delivered now. */
+/* Stores a warning in `reading->warnings`, which is an array of struct report, or merges it into an
+ * earlier one. Returns false if it cannot be stored and must be delivered now. */
 static bool defer_warning(struct fc_sheet_reading *reading, const struct report *report)
 {
     const struct fc_workbook_row *rows = reading->book.rows;

@@ -93,7 +93,8 @@ static bool parse_token(const char *token, struct fc_sheet_digest *digest, uint6
 enum token_status { TOKEN_NONE, TOKEN_OF_ANOTHER_KEY, TOKEN_DAMAGED, TOKEN_VALID };
 
 /* Returns the best status of the tokens in an offer's rows, and fills `exported` from a valid one.
- * A truncated token still shows whose it is, if its prefix is complete. */
+ * Any intact token of this participant also sets `reading->export_version`. A truncated token,
+ * which lacks its final "z", still shows whose it is if its prefix is complete. */
 static enum token_status find_token(struct fc_sheet_reading *reading,
                                     struct fc_sheet_digest *exported)
 {
@@ -270,7 +271,8 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     /* The outcomes are:
      * - The rows are valid and overwrite nothing: they are imported.
      * - They are edited and invalid: they fail with their own errors.
-     * - They are edited and overwrite a change: count_overwritten reports each conflict.
+     * - They are edited and overwrite a change: count_overwritten reports each conflict, because
+     *   `edited` is passed as its `report`. That fails the offer.
      * - They are edited, but the offer was removed: that is a conflict too.
      * - Otherwise they are unedited and merely outdated, and are skipped. */
     const bool edited = is_edited(comparison, valid && !removal);

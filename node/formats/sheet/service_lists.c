@@ -190,7 +190,9 @@ static struct fc_span before_strong_separator(const char *text)
 }
 
 /* Returns the length of the item that starts at `items->at`, and sets `*separator` to the length of
- * the separator after it. */
+ * the separator after it. By default, the item is all of `text`, which runs up to the next strong
+ * separator. It is shorter only if `text` is a weakly separated list of known items. For "DE and
+ * FR; IT", the result is 2, and the separator is " and ". */
 size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator)
 {
     const struct fc_span text = before_strong_separator(items->at);
