@@ -16,6 +16,9 @@ static bool has_plan_name(const char *item, struct fc_span name)
            item[name.len + strspn(item + name.len, " ")] == ':';
 }
 
+/* Whether the column "Price" may describe this plan of the published entry. `others` are the cells
+ * of "Other plans". A plan without a name always qualifies. A named plan qualifies only if the
+ * entry has no unnamed plan, and `others` does not list it. */
 bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,
                                const struct fc_sheet_node *plan)
 {
