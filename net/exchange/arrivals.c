@@ -41,13 +41,15 @@ static bool grow_relay_table(struct fc_core *core)
     return true;
 }
 
-/* Returns whether another head of this participant may be forwarded now, and counts it against the
- * participant's rate. Peers get the heads that are not forwarded when they next sync. */
+/* Takes a token from the participant's bucket, and returns false if there was none. The head must
+ * then not be forwarded; peers get it when they next sync.
+ *
+ * The participant's id selects one slot of the table. If that slot belongs to another participant
+ * whose bucket is full, nothing is lost by taking it over. Otherwise the table is doubled to
+ * separate the two. If it cannot grow, they share the bucket. */
 static bool take_relay_token(struct fc_core *core, const struct fc_hash *participant)
 {
     struct fc_relayed *slot;
-    /* Find the participant's slot, or take over an idle one. If another participant is using it,
-     * grow the table and try again. */
     for (;;) {
         if (core->relayed_cap == 0 && !grow_relay_table(core)) {
             core->err = FC_E_NOMEM;
@@ -77,7 +79,7 @@ static enum fc_err collect_arrival(void *ctx, const struct fc_arrival *arrival)
     if (!fc_list_room(all->list, all->count, all->cap))
         return FC_E_NOMEM;
     all->list[all->count] = *arrival;
-    all->list[all->count++].record = (struct fc_span){0};
+    all->list[all->count++].record = (struct fc_span){0}; /* the bytes are only borrowed */
     return FC_OK;
 }
 
@@ -93,8 +95,11 @@ static bool unblocks_entry(const struct fc_core *core, const struct fc_arrival *
     return held && fc_rule_read(held->takedown.reason, &rule) && rule.kind == FC_RULE_LIFT;
 }
 
-/* Reports one new record to all parts of the core that depend on it. `is_from_peer` is set for the
- * record that `from` sent, and not for others that arrived meanwhile. */
+/* Reports one new record to all parts of the core that depend on it, and offers it to the broadcast
+ * module. There are three origins:
+ * - `from` is NULL: the record was created on this node.
+ * - `is_from_peer` is set: it is the very record that the peer in `from` sent.
+ * - Otherwise it was stored at about the same time as that peer's record. */
 static void report_arrival(struct fc_core *core, const struct fc_pending_source *from,
                            const struct fc_arrival *arrival, bool is_from_peer)
 {
@@ -140,17 +145,18 @@ static void report_arrival(struct fc_core *core, const struct fc_pending_source 
         core->spread_ops->on_accepted(core->spread, arrival, way, key, pushed ? from->tag : 0,
                                       core->now_us);
 
-    /* The broadcast module skips a peer that has a higher version of the feed. After a freeze or a
-     * rollback, however, a lower version can replace a higher one (best_head.h). Every peer but the
-     * sender is then treated as if it had not been sent the head. */
+    /* Find the peers that the broadcast module has left out, so that they can be made to sync. The
+     * module also advances `pushed` for a peer that holds a higher version of the feed. That is not
+     * enough if this head may replace a higher version, after a freeze or a rollback (best_head.h).
+     * Every peer but the sender then counts as left out. */
     bool show_gap_to_all = fc_best_head_may_replace_newer(core, arrival);
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];
         fc_pending_drop_news(core, session, &item); /* stop waiting for it, if it was announced */
         if ((session->pushed >= arrival->index && !show_gap_to_all) || session == sender)
             continue;
-        /* The peer was not sent this record. The next ping shows it the gap (`hole`), so that it
-         * asks. */
+        /* Make the range in the next message start after this record. The peer will see that it has
+         * missed something, and ask for it. Setting `hole` sends a ping for that purpose. */
         session->told = arrival->index;
         session->hole = session->state == FC_SESSION_OPEN && session->active;
         if (session->hole)
@@ -164,6 +170,8 @@ void fc_arrivals_tell(struct fc_core *core, const struct fc_pending_source *from
     struct arrivals all = {0};
     struct fc_arrival_mark mark = fc_replica_arrival_mark(core->config.replica);
     if (mark.epoch != core->seen_epoch) {
+        /* The log has restarted. Read it from its beginning, and forget all positions in the old
+         * log. */
         core->seen_epoch = mark.epoch;
         core->seen_index = 0;
         for (uint32_t i = 0; i < core->session_count; i++)
@@ -172,7 +180,7 @@ void fc_arrivals_tell(struct fc_core *core, const struct fc_pending_source *from
         fc_history_finish(&core->history);
     }
 
-    core->digest_known = false;
+    core->digest_known = false; /* invalidates the cached digests of this node's state */
     enum fc_err err =
         fc_replica_arrivals(core->config.replica, core->seen_index, collect_arrival, &all);
     if (!fc_core_store_failed(core, err)) {

@@ -103,6 +103,7 @@ bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participan
         return false;
     if (err != FC_OK || feed.version == 0)
         return true;
+    /* If the feed is neither frozen nor rolled back, the higher version wins as usual. */
     if (!fc_frozen_by(fc_replica_ledger(core->config.replica), &participant->id, feed.version,
                       &freeze))
         return version > feed.version;

@@ -1,10 +1,14 @@
 /* Catch-up brings feeds up to date when a single delta is not enough. A few feeds are transferred
  * at a time, each from one peer. Names in the code call a transfer a "load".
  *
- * A transfer first asks for the changes since the stored version. If those do not lead to the root
- * in the signed head, it compares the two nodes' state trees, which is called a "walk". As a last
- * resort it fetches the whole feed (a full sync). A full sync reads the feed in a first pass, and
- * then fetches what has changed meanwhile.
+ * A transfer has three methods, and falls back from each to the next:
+ * 1. It asks for the changes since the stored version.
+ * 2. It compares the two nodes' state trees, and fetches what differs. This is a "walk".
+ * 3. It fetches the whole feed. This is a "full sync".
+ *
+ * The result must match the root in the signed head. A full sync reads the feed in a first pass,
+ * and then fetches what has changed meanwhile. If the first pass is interrupted, it can be
+ * "paused": the received entries are kept, and any peer may send the "rest".
  *
  * Entries travel in blocks. For flow control, the receiver grants credit, and the peer sends one
  * block for each unit of it. */
@@ -69,21 +73,25 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     struct fc_load *load; /* the replica's side of the transfer; owned */
     struct fc_buf head;   /* the signed head that the peer is serving */
     struct fc_hash head_hash;
-    bool whole;  /* requested the whole feed, regardless of what is held */
-    bool walked; /* the tree was walked once */
+
+    bool whole;  /* this is a full sync */
+    bool walked; /* a walk has been tried, and is not tried again */
     bool wide;   /* its credit is FC_CREDIT_BATCHES */
-    bool rest;   /* resumes an earlier transfer, perhaps from another peer */
+    bool rest;   /* it resumes a paused full sync */
     bool sound;  /* the first pass of a full sync is in progress, with nothing rejected so far */
     fc_version since;  /* the version of the peer's head when the pass began */
     uint32_t restarts; /* of the walk, because the peer's head changed */
+
     uint32_t blocks_in;
     uint32_t extra_credit; /* granted beyond FC_CREDIT_BATCHES */
     /* The decompressed bytes of entries (`items`) and of documents (`frames`) received so far, and
      * the limits that the feed's quota puts on them. */
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
-    uint64_t deadline_us; /* when the wait for the peer's next message times out */
-    uint64_t begun_us, bytes_in;
-    uint64_t needed_bytes;   /* of disk space, as estimated when it began */
+
+    uint64_t deadline_us;        /* when the wait for the peer's next message times out */
+    uint64_t begun_us, bytes_in; /* the start and the bytes received, which give its speed */
+    uint64_t needed_bytes;       /* of disk space, as estimated when it began */
+
     struct fc_prefix *queue; /* the subtrees that a walk has yet to fetch */
     uint32_t queue_count, queue_cap;
     uint32_t asked; /* this many at the front of the queue were requested */
@@ -120,9 +128,9 @@ void fc_catchup_schedule(struct fc_core *core);
 /* An interrupted full sync that waits for a peer to send the rest (catchup_paused.c). */
 struct fc_paused {
     struct fc_hash participant;
-    struct fc_load *load;
-    fc_version since;
-    uint64_t paused_us, until_us;
+    struct fc_load *load;         /* owned; holds the entries received so far */
+    fc_version since;             /* the version of the head that the sync began with */
+    uint64_t paused_us, until_us; /* when it was paused, and when it is dropped */
 };
 
 /* Whether enough has arrived to resume the transfer rather than repeat it. */

@@ -228,6 +228,8 @@ void fc_catchup_schedule(struct fc_core *core)
     fc_paused_restore(core);
     end_stalled_transfers(core);
     fc_paused_expire(core, core->now_us);
+    /* Look for new transfers only if that was requested (`catchup_due`), or if the wait of some
+     * head has ended. */
     if (!core->catchup_due && core->now_us < core->catchup_at_us)
         return;
 
@@ -236,6 +238,7 @@ void fc_catchup_schedule(struct fc_core *core)
     for (uint32_t loading = count_loading(core, NULL); loading < FC_LOADS_MAX; loading++) {
         struct fc_session *session = NULL;
         uint64_t needed_bytes = 0;
+        /* Try the peers that are not suspect first, and then the suspect ones. */
         struct fc_pending *pending = next_candidate(core, false, &session, &needed_bytes);
         if (!pending)
             pending = next_candidate(core, true, &session, &needed_bytes);

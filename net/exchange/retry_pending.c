@@ -48,6 +48,8 @@ void fc_retry_unknown(struct fc_core *core)
     }
 }
 
+/* `session->orphaned_us` is when the session was first found to be in sync with records still
+ * pending, or 0 if this timer is not running. */
 void fc_retry_drop_orphans(struct fc_core *core, struct fc_session *session)
 {
     if (session->pending_count == 0)

@@ -6,23 +6,25 @@
 #include "net/session/session.h"
 
 enum {
-    FC_SERVED_MAX = 16, /* feeds served to one peer at once */
-    FC_SERVED_STEP_BYTES = 2 * FC_BLOCK_BYTES,
+    FC_SERVED_MAX = 16,                        /* feeds served to one peer at once */
+    FC_SERVED_STEP_BYTES = 2 * FC_BLOCK_BYTES, /* fc_serve_run stops after about this much */
 };
 
-/* A feed that is being sent to the peer in blocks. The peer grants credit for each block. The feed
- * may change while it is read, so one pass over it can be followed by another that sends those
- * changes. */
+/* A feed that is being sent to the peer in blocks. The peer grants credit for each block.
+ *
+ * The feed may change while it is read, so it is sent in passes. For example, if a pass starts at
+ * version 7 and the feed is at version 9 when it ends, another pass sends the changes after 7. The
+ * transfer is complete when the feed has not changed during a pass. */
 struct fc_served {
     bool used, first; /* the slot is in use; the next block is the first */
     bool checked;     /* its contents are decompressed first, to leave out damaged ones */
     uint64_t id;      /* the peer's request id */
     struct fc_hash participant;
-    fc_version since; /* this pass sends the changes after it */
-    fc_version start; /* where the next pass starts; 0: not known yet */
-    enum fc_wire_mode mode;
-    struct fc_resume at; /* the position at which the next block starts */
-    uint32_t credit;     /* blocks that may still be sent */
+    fc_version since;       /* this pass sends the changes after this version */
+    fc_version start;       /* the feed's version when this pass began; 0: not known yet */
+    enum fc_wire_mode mode; /* such as the whole feed, or only its changes */
+    struct fc_resume at;    /* the position at which the next block starts */
+    uint32_t credit;        /* blocks that may still be sent */
 };
 
 /* Sends one page of this node's arrival log, the numbered list of the records that it has accepted.
