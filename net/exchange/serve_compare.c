@@ -113,7 +113,8 @@ void fc_serve_compare(struct fc_core *core, struct fc_session *session,
     if (!fc_core_store_failed(core, err) && err == FC_OK)
         send_sketch(core, session, request, &holding);
     fc_holding_finish(&holding);
-    /* The peer may have records that we lack, which only our own comparison reveals. */
+    /* The peer's comparison does not tell this node what it lacks itself. So schedule a comparison
+     * in the other direction, unless there was one recently. */
     if (core->now_us - session->sync.compared_us > FC_AUDIT_REST_US)
         session->sync.audit = true;
 }
@@ -131,7 +132,7 @@ struct lookup {
         bool is_head;
         struct fc_hash hash; /* the record's hash, or for a head its participant */
     } *found;                /* in the order of the request */
-    bool *is_found;
+    bool *is_found;          /* which elements of `found` are set */
 };
 
 static int compare_wanted(const void *a, const void *b)
@@ -162,6 +163,8 @@ static enum fc_err find_wanted(void *ctx, const struct fc_held_item *held)
     return FC_OK;
 }
 
+/* Appends the stored bytes of a record or head to `records`, and increments `*count`. Does nothing
+ * if the record cannot be read. */
 static void append_found(struct fc_core *core, const struct found *found, struct fc_buf *records,
                          uint32_t *count)
 {
@@ -184,6 +187,8 @@ static void append_found(struct fc_core *core, const struct found *found, struct
     fc_buf_finish(&record);
 }
 
+/* Sends the found records in the order of the request, until the message has reached
+ * FC_PAGE_BYTES. */
 static void send_found(struct fc_core *core, struct fc_session *session,
                        const struct lookup *lookup)
 {

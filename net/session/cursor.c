@@ -63,6 +63,8 @@ void fc_cursor_mark(struct fc_core *core, struct fc_session *session,
 {
     struct fc_sync *sync = &session->sync;
     if (mark->epoch != sync->epoch) {
+        /* The peer's log has restarted, so positions in the old log mean nothing. Start again with
+         * a comparison. */
         sync->epoch = mark->epoch;
         sync->reached = sync->ahead_prev = sync->ahead_index = 0;
         sync->index = mark->index;
@@ -74,9 +76,10 @@ void fc_cursor_mark(struct fc_core *core, struct fc_session *session,
     if (mark->index > sync->index)
         sync->index = mark->index;
     if (mark->prev > sync->reached) {
-        /* There is a gap. Remember the range beyond it as (ahead_prev, ahead_index], to be skipped
-         * once the gap is filled. A mark that touches the remembered range extends it, and one that
-         * starts beyond it replaces it. */
+        /* There is a gap between the cursor and the mark, which a sync must fill. One range beyond
+         * the gap is remembered as (ahead_prev, ahead_index], so that the sync need not fetch it
+         * again. With (15, 17] remembered, the mark (17, 19] extends the range to (15, 19], whereas
+         * the mark (20, 22] replaces it. */
         sync->needed = true;
         if (mark->prev > sync->ahead_index)
             sync->ahead_prev = mark->prev;
@@ -120,8 +123,9 @@ void fc_cursor_restart_all(struct fc_core *core)
     }
 }
 
-/* Pending records that were evicted from a full list (pending.h) are fetched again, but only if the
- * ledger has changed since the last such attempt. */
+/* A full pending list evicts the records that wait for another record (pending.h). This schedules a
+ * comparison to fetch them again. It does so only if the ledger has changed since the last attempt,
+ * because they would otherwise just wait and be evicted again. */
 static void refetch_evicted(struct fc_core *core, struct fc_session *session)
 {
     const struct fc_ledger_id ledger = fc_ledger_id(fc_replica_ledger(core->config.replica));

@@ -128,6 +128,8 @@ static bool is_own(const struct fc_core *core, const struct fc_hash *participant
            (disk->is_own && disk->is_own(disk->ctx, participant));
 }
 
+/* Estimates how much more disk space the feed will take at `head` than it does now. Returns 0 if it
+ * does not grow. */
 static uint64_t estimate_growth(const struct fc_core *core, const struct fc_head *head)
 {
     struct fc_feed held;
@@ -160,9 +162,11 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
 
     const struct fc_waiting_feed *known = fc_space_waiting(core, &head->participant);
     const uint64_t estimated = estimate_growth(core, head);
-    /* The need is the larger of two figures: the estimate from typical values, and the one from the
-     * ratio that an abandoned transfer of this feed has measured. The ratio is ignored if the head
-     * is newer than the one that waits and does not make the stored feed grow, because the
+    /* There are two predictions of the need, and the larger one is used. `estimated` assumes
+     * typical entries. `measured` applies the ratio of disk space to stated size that was seen when
+     * an earlier transfer of this feed ran out of space.
+     *
+     * That ratio is ignored for a newer head that does not make the stored feed grow, because the
      * publisher may have removed what did not fit. */
     const bool is_measured = known && (estimated > 0 || head->version <= known->version);
     const uint64_t permille = is_measured ? at_most(known->measured_permille, permille_max) : 0;
