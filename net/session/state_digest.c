@@ -35,6 +35,9 @@ enum fc_state fc_state_of(struct fc_core *core, const struct fc_hash *heads,
     return FC_STATE_PAST;
 }
 
+/* Adds the current state to the history once it has lasted long enough. fc_state_watch has recorded
+ * the state's index in `core->state_index`, and its start in `state_us` (monotonic) and `state_ms`
+ * (wall clock). */
 void fc_state_note(struct fc_core *core)
 {
     struct fc_digest digest;
@@ -57,6 +60,7 @@ void fc_state_note(struct fc_core *core)
         core->err = FC_E_NOMEM;
 }
 
+/* If the replica has accepted a record, ends the current state and starts to time the next. */
 void fc_state_watch(struct fc_core *core)
 {
     uint64_t index = fc_replica_arrival_mark(core->config.replica).index;

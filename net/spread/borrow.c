@@ -23,14 +23,17 @@ static uint16_t stamp_of(uint64_t time_us)
     return (uint16_t)(time_us >> STAMP_SHIFT);
 }
 
+/* Records that the tree has carried an update just now, which keeps it fit for lending. */
 void fc_tree_note_update(const struct fc_spread *spread, struct fc_group *group)
 {
     group->updated = stamp_of(spread->now_us);
     group->grown = true;
 }
 
-/* Whether the group has a usable tree: it is shared by all publishers, or its source's distance is
- * known, or it has carried something (`grown`) and the link to its parent is still open. */
+/* Whether the group has a usable tree, and so need not borrow one. Any of these is enough:
+ * - The group is the kind that all publishers share.
+ * - The latency from the tree's source is known.
+ * - The tree has carried an update (`grown`), and the link to its parent is still open. */
 bool fc_tree_exists(const struct fc_spread *spread, const struct fc_group *group)
 {
     return fc_tree_is_shared(spread, group->id) || group->far != FC_SPREAD_FAR_UNKNOWN ||
@@ -67,9 +70,11 @@ static bool should_become_lender(const struct fc_spread *spread, uint32_t lender
 /* Returns for how many hops a borrowed update is first sent over all links. It then enters the
  * lender's tree in many places, which shortens its detour through that tree's source.
  *
- * Flooding n hops costs about USUAL_LINKS^n pushes, and the result is the largest n that fits a
- * budget. While lenders are few, and therefore far away, the budget is 2/5 of a push for each node
- * above SMALL_NODES. Later it is 1/16 of a push. */
+ * Flooding n hops costs about USUAL_LINKS^n pushes. The result is the largest n, up to
+ * FC_TREE_WIDE_HOPS, that fits a budget. The budget grows with the federation, and is larger while
+ * lenders are few and therefore far away. For example, with 600 nodes and few lenders it is 500 *
+ * 2/5 = 200 pushes, enough for two hops (49). With many lenders it is 500 / 16 = 31, enough for
+ * one. */
 static uint32_t flood_hops(const struct fc_spread *spread, uint32_t lenders)
 {
     size_t nodes = nodes_above_small(spread);
@@ -105,9 +110,12 @@ bool fc_tree_borrow(struct fc_spread *spread, struct fc_group *own, struct fc_tr
     return true;
 }
 
-/* Whether to push a borrowed update over this link. The push's `tag` says how many hops of flooding
- * are left (fc_tree_wide_of). `lender` is NULL if that tree is unknown here. A tree's branches are
- * its "eager" links, and a graft is a peer's request to become one. */
+/* Decides whether to push a borrowed update in full over this link. Normally it follows the
+ * branches of the lender's tree, which are called "eager" links. The earlier tests add further
+ * links, to make delivery faster or more reliable.
+ *
+ * `lender` is NULL if that tree is unknown here. `tag` travels with the push, and fc_tree_wide_of
+ * reads from it how many hops of flooding are left. */
 bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_group *lender,
                               uint16_t link, uint32_t tag)
 {
@@ -124,7 +132,8 @@ bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_gr
      * about to close, or over the link to the former parent (`before`). */
     if (peer->leaving || (lender && link == lender->before))
         return true;
-    if (peer->bypass_until_us > spread->now_us) /* it has sent a graft recently */
+    /* The peer has recently sent a graft, which is a request to be sent updates in full. */
+    if (peer->bypass_until_us > spread->now_us)
         return true;
     if (lender)
         return fc_group_is_eager(lender, link);

@@ -51,6 +51,7 @@ static bool try_next_address(struct fc_transport *transport, struct fc_transport
     }
 }
 
+/* Moves the dial on to its next address. If none is left, the link is reported as failed. */
 void fc_dial_next(struct fc_transport *transport, struct fc_transport_link *link)
 {
     if (!try_next_address(transport, link))
@@ -102,6 +103,7 @@ enum fc_err fc_transport_dial(struct fc_transport *transport, const struct fc_ke
         return FC_E_BOUND;
     fc_transport_tick(transport); /* updates transport->now_ms */
     link->dial = dial_create(endpoint, transport->now_ms);
+    /* The dial has begun if it is waiting for DNS, or if an attempt on some address has started. */
     if (link->dial &&
         (poll_dns_and_keep_waiting(transport, link->dial) || try_next_address(transport, link)))
         return FC_OK;

@@ -101,7 +101,10 @@ static struct name *next_waiting(struct fc_names *names)
     return oldest;
 }
 
-/* A failure is cached for as long as the lookup took. So a name that never resolves occupies a
+/* Stores the outcome of a lookup. `count` is the number of addresses in `found`, or
+ * FC_LOOKUP_UNANSWERED. After a failure, the name keeps its earlier addresses.
+ *
+ * A failure is cached for as long as the lookup took. So a name that never resolves occupies a
  * thread at most half of the time, and one that failed because the network was not up yet is
  * retried soon. */
 static void store_result(struct fc_names *names, struct name *name, const struct fc_address *found,
