@@ -273,6 +273,9 @@ static bool is_harmless_id_use(struct fc_span before)
 /* Whether a context may give other names to policies or to "@id", or make ids into keys. */
 static bool has_aliases(struct fc_span document)
 {
+    /* The first test finds an alias for a policy property, such as "terms": "odrl:hasPolicy". The
+     * second finds an alias for "@id", and "@container": "@id". The third finds a remote context,
+     * which could contain any of these. */
     return has_value_ending(document, "olicy\"", is_not_policy_property) ||
            has_value_ending(document, "\"@id\"", is_harmless_id_use) ||
            fc_dsp_has_unknown_context(document);

@@ -153,6 +153,9 @@ static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *ent
     if (sharing->last_shared_id == forms[0] && sharing->last_shared_key != own_key_prefix)
         return true;
 
+    /* Search under the hash of the whole id first, and then under that of its last segment. Only
+     * the first search counts as a match when it reaches LOOKS_MAX, because many unrelated ids can
+     * end in the same segment. */
     bool hit_limit = verify_candidates(&search, sharing, own_key_prefix, forms[0]) == LOOKS_MAX;
     if (!search.found && !hit_limit)
         verify_candidates(&search, sharing, own_key_prefix, forms[1]);
@@ -161,6 +164,9 @@ static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *ent
     return search.found || hit_limit;
 }
 
+/* Whether another dataset in `sharing->replica` has the same policy id. An id that the provider's
+ * server assigned (`kept`), or that is derived from the entry's key, never counts as shared. Errors
+ * are stored in `sharing->err`. */
 bool fc_dsp_shares(void *ctx, const struct fc_entry *entry, const char *policy, bool kept)
 {
     struct fc_dsp_sharing *sharing = ctx;

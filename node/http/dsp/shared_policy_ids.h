@@ -31,8 +31,9 @@ struct fc_dsp_sharing {
      * check after converting an entry. It is FC_E_NOMEM, an error of the store, or FC_E_AGAIN if
      * the index is not complete yet and the output must be discarded. */
     enum fc_err err;
-    /* Caches the last id that was found to be shared: its hash, and the key hash prefix of a
-     * dataset that has it. */
+    /* A cache of the last positive answer, since consecutive datasets often have the same policy.
+     * `last_shared_id` is the hash of the policy id. `last_shared_key` identifies a dataset that
+     * has this id, by the first 8 bytes of its key hash. */
     uint64_t last_shared_id, last_shared_key;
     /* The equivalents of `index` and `read` for each of `views`. */
     struct {

@@ -102,7 +102,8 @@ static void load_document(struct entry_page *self)
 }
 
 /* Returns the provider's name, or an empty span if the entry names none. The name may be in a
- * separate entry, which the search index resolves. */
+ * separate entry, and the search index has already resolved that link. So this function searches
+ * for the entry's own key, and takes the name from this participant's hit. */
 static struct fc_span search_provider_name(struct entry_page *self)
 {
     struct fc_query query;
@@ -254,6 +255,8 @@ static void put_body(struct entry_page *self, struct fc_desc_text abstract, stru
     fc_markup(&page->main, NULL, "</div></div>\n");
 }
 
+/* Fills in the page: its title, heading and warnings and, if the document was loaded, its body and
+ * the schema.org metadata for search engines. */
 static void put_entry(struct entry_page *self, bool hidden)
 {
     struct fc_html_page *page = &self->page;
