@@ -166,13 +166,17 @@ static bool find_best_hub(struct fc_view *view, const struct links *links,
     *has_unlinked = false;
     for (uint32_t i = 0; i < SAMPLE_MAX && fc_view_walk_next(&walk, &node); i++) {
         struct rank rank = rank_of(view, &node);
-        /* A new link to an operator that already has one ranks as shared. When looking for a
-         * replacement, that does not apply if the hub outranks the existing link. The worst score,
-         * UINT64_MAX, switches this exception off. */
+        /* The hub ranks as shared if it would be a second link to its operator. For an additional
+         * link, any existing link to that operator counts, so the worst possible score is passed.
+         * For a replacement, the hub's real score is passed, so that it can displace a worse hub of
+         * the same operator. */
         rank.shared =
             duplicates_operator(links, &node.participant, to_beat ? rank.node_score : UINT64_MAX);
+
+        /* Skip a hub that does not beat both the link to replace and the best hub so far. */
         if ((to_beat && !is_better(&rank, to_beat)) || (found && !is_better(&rank, &best)))
             continue;
+
         const struct fc_registry_place *place = fc_registry_find(view, &node.key);
         if (!place || place->state != ACTIVE || fc_registry_is_local(place))
             *has_unlinked = true;
@@ -263,6 +267,8 @@ bool fc_hubs_pick_better(struct fc_view *view, struct fc_key *out)
     const struct link *worst = find_worst_link(&links);
     bool has_unlinked = false;
     bool found = worst && find_best_hub(view, &links, &worst->rank, out, &has_unlinked);
+    /* If no better hub exists, skip this search until the number of nodes changes. If one exists,
+     * search again next time, even if it could not be asked now. */
     view->hubs.settled_count = has_unlinked ? 0 : nodes;
     return found;
 }

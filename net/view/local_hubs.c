@@ -59,6 +59,8 @@ static bool next_in_order(struct fc_view *view, struct fc_key *out)
         return false;
     for (struct fc_view_walk walk = fc_view_walk_begin(host, 0); fc_view_walk_next(&walk, &node);) {
         const struct fc_hub_score score = fc_hubs_score(view, &node);
+        /* Skip the hubs that this pass has already covered, and those that rank below the best so
+         * far. */
         if (!precedes(view->local.last, score) || (found && !precedes(score, best)))
             continue;
         if (!host->same_country(host->ctx, &self, &node) || fc_registry_find(view, &node.key) ||
@@ -92,6 +94,7 @@ bool fc_local_hubs_pick(struct fc_view *view, struct fc_key *out)
     }
     if (is_needed && next_in_order(view, out))
         return true;
+    /* End the pass. */
     *local = (struct fc_local_hubs){.at_us = view->now_us + PASS_PAUSE_US};
     return false;
 }

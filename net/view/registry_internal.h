@@ -4,12 +4,18 @@
  * of all nodes. It dials a node and sends a NEIGHBOR request. If that is accepted, the link carries
  * broadcasts. A request with swap priority asks a node whose view is full to evict a neighbour.
  *
+ * The module has these jobs, each with its own members in struct fc_view:
+ * - It seeks neighbours while it has too few.
+ * - It audits: it links briefly to a random node, to compare data with it.
+ * - It visits the bootstrap peers regularly, to sync with them.
+ * - On a new node, it redraws the neighbours that were chosen from an incomplete registry.
+ * - It stays linked to the named hubs, which the operator has listed in the configuration.
+ * - On a hub, it serves dial-only nodes. On a dial-only node, it chooses hubs.
+ *
  * Terms:
  * - The host is the core, whose callbacks the view uses.
  * - A place is the table entry for one link or dial.
- * - An audit is a short-lived link to a random node, to compare data with it.
- * - A node is missed for some time after it has failed to respond.
- * - A named hub is one that the operator has listed in the configuration. */
+ * - A node is missed for some time after it has failed to respond. */
 #ifndef FC_NET_VIEW_REGISTRY_INTERNAL_H
 #define FC_NET_VIEW_REGISTRY_INTERNAL_H
 
@@ -100,21 +106,23 @@ struct fc_view {
     /* The current time, and when the next search for a neighbour and the next audit are due. */
     uint64_t now_us, seek_at_us, audit_at_us;
     uint32_t rejected; /* consecutive failures to find a neighbour */
-    bool starved;      /* nobody was left to ask */
-    /* The nodes that recently refused or failed, that did not respond, and that a neighbour was
-     * evicted for. Their entries expire after AVOID_US, MISSED_US and FAVOUR_US. */
+    bool starved;      /* the last search found no node to ask */
+    /* Three sets of node keys, whose entries expire:
+     * - `avoided`: the node has refused or failed, and is not asked for AVOID_US.
+     * - `missed`: the node has failed to respond within the last MISSED_US.
+     * - `favoured`: a neighbour was evicted for the node within the last FAVOUR_US. */
     struct fc_view_notes avoided, missed, favoured;
     struct fc_visits visits; /* syncs with the bootstrap peers */
     struct fc_redraw redraw;
     struct fc_served_nodes served; /* links with dial-only nodes */
     bool dial_only;                /* this node has no endpoint */
-    struct fc_hubs hubs;           /* used only if `dial_only` */
-    struct fc_local_hubs local;    /* used only if `dial_only` */
+    struct fc_hubs hubs;           /* a dial-only node's ranking of hubs */
+    struct fc_local_hubs local;    /* a dial-only node's fallback to hubs in its country */
     struct fc_key *named;          /* the named hubs; NULL until there is one */
     uint32_t named_count;
-    uint64_t named_at_us; /* when to dial those without a link */
-    /* Limits the rate of evictions. Each element allows one, and holds the time from which it may
-     * be used again. */
+    uint64_t named_at_us; /* when to dial the named hubs that have no link */
+    /* Limits the rate of evictions. Each element is a permit for one eviction, and holds the time
+     * from which that permit can be used again. */
     uint64_t evicted_us[EVICTIONS];
 };
 
