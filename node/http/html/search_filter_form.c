@@ -27,7 +27,8 @@ static bool looks_like_url(struct fc_span name)
     return memchr(name.data, '.', len) && !memchr(name.data, ' ', len);
 }
 
-/* Returns the label of a facet's value. It is empty for a code or URL that has no name. */
+/* Returns the label of a facet's value: its translation if there is one, and otherwise its name in
+ * the index. The label is empty for a code or URL that has no name. */
 static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet facet,
                                const struct fc_query_value *value)
 {
@@ -173,6 +174,8 @@ static bool is_sorted_by(struct fc_html_page *page, const char *name)
     if (fc_query_parse(&query, query_value(page, "q"), NULL) != FC_OK ||
         query.sort == FC_QUERY_BEST)
         return !name[0];
+    /* The query text asks for an order other than the default. Compare it with the order that
+     * `name` stands for. */
     sort = FC_QUERY_BEST;
     (void)fc_query_sort_find(fc_span_str(name), &sort);
     return sort == query.sort;

@@ -152,6 +152,7 @@ void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica
                            const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
     struct fc_buf text = {0};
+    /* Here and below, `true` means to wait if another thread is still compiling the rules. */
     const enum fc_err err = fc_verdict_explain(replica, participant, key_hash, true, &text);
     struct fc_json_value *explanation = parse_report(err, &text);
     if (!explanation)
