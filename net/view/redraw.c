@@ -11,11 +11,14 @@
 
 enum { ATTEMPTS = 16, SPACING_US = 2 * SECOND_US };
 
+/* Returns how many of the node's own random links are safe from eviction: half of the view, but at
+ * least one. */
 uint32_t fc_redraw_protected(const struct fc_view *view)
 {
     return view->host.active_max > 3 ? view->host.active_max / 2 : 1;
 }
 
+/* Is called when the registry has changed, and starts a redraw under the conditions above. */
 void fc_redraw_on_membership(struct fc_view *view)
 {
     struct fc_redraw *redraw = &view->redraw;
@@ -33,6 +36,8 @@ void fc_redraw_on_membership(struct fc_view *view)
     redraw->next_attempt_us = view->now_us + SPACING_US;
 }
 
+/* If an attempt is due, picks a random node for which `usable` is true, to be asked as a new
+ * neighbour. Ends the redraw if there are enough new neighbours, or no such node. */
 bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struct fc_key *key),
                     struct fc_key *out)
 {

@@ -124,6 +124,8 @@ static bool evict(struct fc_served_nodes *served, enum fc_view_priority priority
     return true;
 }
 
+/* Answers a node's request for an active link. The hub accepts if the link is active already, if it
+ * has room, or if it can evict a less urgent link. */
 static void on_neighbor(struct fc_served_nodes *served, const struct fc_key *key,
                         enum fc_view_priority priority, uint64_t now_us)
 {

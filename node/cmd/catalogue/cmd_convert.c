@@ -141,7 +141,7 @@ static enum fc_err write_rdf(struct conversion *conversion, struct fc_rdf *rdf)
     enum output_format output_format = conversion->input->output_format;
     if (!output_format)
         output_format = named_count > 0 ? TRIG : TURTLE;
-    fc_rdf_all(rdf, &default_count);
+    fc_rdf_all(rdf, &default_count); /* called only for the count */
     if (default_count + named_count == 0 &&
         (conversion->error.text[0] || fc_rdf_diagnostics_count_lossy(&conversion->diagnostics) > 0))
         return FC_OK; /* nothing was parsed: write nothing, not even a header */
@@ -268,6 +268,8 @@ static bool is_catalogue_file(const struct input *input, struct fc_span prefix)
 {
     if (input->format.converter || fc_archive_detect(prefix))
         return true;
+    /* Unless --from names an RDF syntax, detect from the first bytes whether a converter is
+     * needed. */
     return !input->format.syntax && fc_catalogue_file_is_converted(prefix) &&
            !fc_croissant_converter.is(prefix);
 }
@@ -333,8 +335,12 @@ static enum fc_err convert_strictly(struct conversion *conversion)
     return err;
 }
 
-/* Prints the diagnostics and any error, and returns the exit status. If data was lost, that is
- * FC_EXIT_PARTLY as long as some statements were written. */
+/* Prints the diagnostics and any error, and returns the exit status. If data was lost, the status
+ * is FC_EXIT_PARTLY as long as some statements were written.
+ *
+ * `err` is the conversion's error code, and `conversion->error` has its message and line, if there
+ * are any. The diagnostics are warnings about single values. With --strict, any diagnostic makes
+ * the input `refused`. */
 static enum fc_exit report_result(struct conversion *conversion, enum fc_err err)
 {
     const char *path = conversion->input->path;
