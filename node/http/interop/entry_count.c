@@ -76,6 +76,8 @@ static int compare_ids(const void *a, const void *b)
     return memcmp(a, b, ENTRY_ID_BYTES);
 }
 
+/* Counts the entries whose content can be served. The index also counts entries that were taken
+ * down, so those are listed separately and subtracted. */
 enum fc_err fc_entry_count_whole(struct fc_replica *replica, unsigned statuses, uint64_t *count)
 {
     struct withheld withheld = {.replica = replica, .statuses = statuses};

@@ -35,9 +35,12 @@ struct page {
     char base[FC_HTTP_BASE_BYTES], url[FC_LDES_URL_BYTES];
     struct fc_ldes_stream stream;
     struct fc_contexts contexts; /* resolves the JSON-LD contexts that documents refer to */
-    /* the bytes hashed for the ETag; the current member's document */
+    /* `etag_input` collects the bytes that are hashed for the ETag. `content` holds the document of
+     * the member that is being added. */
     struct fc_buf etag_input, content;
-    uint64_t after_us;      /* the time of the last member processed */
+    /* Members up to this time are skipped. It starts as the request's parameter "after", and
+     * advances with each member, so that the next time slice or page continues from there. */
+    uint64_t after_us;
     uint64_t deadline_us;   /* the end of this time slice, on the monotonic clock */
     uint64_t content_bytes; /* counted towards PAGE_CONTENT_BYTES */
 };

@@ -222,6 +222,8 @@ static enum fc_err add_entry_graph(struct fc_ldes_stream *stream, const char *na
         err = fc_dcat_entry_describe(rdf, entry, stream->contexts);
     if (err == FC_OK) {
         fc_rdf_sort(rdf);
+        /* Give dates, numbers and IRIs the form that DCAT-AP requires. `repairs` only counts the
+         * corrections. */
         err = fc_dcat_tidy(rdf, &repairs);
     }
     if (err == FC_OK)

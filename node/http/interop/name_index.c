@@ -52,11 +52,14 @@ struct fc_name_index {
     fc_name_index_extractor *names;
     void *ctx;
     struct fc_buf content;
+    /* The monotonic time at which the update must stop. */
     uint64_t until_us;
-    uint64_t entries;       /* in the feeds that this update has visited */
-    uint64_t indexed_count; /* entries indexed since the last reset, once per change */
-    size_t feed;            /* the one being indexed */
-    size_t next_feed;       /* where select_feed starts its search */
+    uint64_t entries; /* in the feeds that this update has visited */
+    /* How many entries all updates have indexed since the last reset. A changed entry counts again,
+     * so comparing this with `entries` shows how much of the index is stale. */
+    uint64_t indexed_count;
+    size_t feed;      /* the one being indexed */
+    size_t next_feed; /* where select_feed starts its search */
 };
 
 enum fc_err fc_name_index_create(struct fc_name_index **out)
