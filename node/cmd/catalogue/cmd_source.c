@@ -229,6 +229,7 @@ static void print_access_note(struct fc_cli *cli, const struct fc_source *source
 static enum fc_exit save_new_source(struct fc_cli *cli, const struct input *input,
                                     const struct fc_source *source)
 {
+    /* The last argument says that the source is new, so an existing name gives FC_E_KNOWN. */
     enum fc_err err = fc_source_write(&cli->home, source, true);
     if (err == FC_E_KNOWN)
         fc_cli_warn(cli, "a source named \"%s\" already exists: choose another --name",
@@ -252,8 +253,13 @@ static enum fc_exit save_new_source(struct fc_cli *cli, const struct input *inpu
     return FC_EXIT_OK;
 }
 
-/* Sets the source's group and access mode. A fully restricted source stays so unless --public is
- * given. An existing source with a credential gets a group only through --for. */
+/* Sets the group and the access mode of a new or existing source, from the options and from whether
+ * it has a credential. The first of these rules that applies gives the mode:
+ * 1. With --public, it is PUBLIC, or ANONYMOUS if there is no credential.
+ * 2. A RESTRICTED source stays so, and --for without a credential makes a source so.
+ * 3. Any other source is FILTERED if it has a credential, and ANONYMOUS if not.
+ *
+ * On entry, `source->access` is the previous mode. */
 static void choose_access(const struct input *input, struct fc_source *source)
 {
     const bool credential = fc_source_has_credential(source);
@@ -415,6 +421,7 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     if (status != FC_EXIT_OK)
         return status;
 
+    /* Store the catalogue's URL in the form in which it is displayed. */
     (void)fc_source_display_url(discovery.found_url, source.catalogue);
     snprintf(source.kind, sizeof source.kind, "%s", discovery.harvester->name);
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");

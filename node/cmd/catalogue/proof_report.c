@@ -108,6 +108,8 @@ static struct findings collect_findings(const struct fc_proof_report *report)
     return findings;
 }
 
+/* Counts the proof's valid receipts. A receipt is a witness's signed statement that its node held
+ * the version. With `only_demanded`, only the witnesses that --witness names count. */
 static uint32_t count_valid_receipts(const struct fc_proof_report *report, bool only_demanded)
 {
     uint32_t count = 0;
