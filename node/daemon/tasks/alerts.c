@@ -183,6 +183,8 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
                fc_hex_of(&node->key));
 }
 
+/* Rebuilds `alerts->nodes` from the ledger. With `should_report`, each node that was not in the old
+ * set goes to report_node. */
 static void check_all_nodes(struct fc_alerts *alerts, bool should_report,
                             struct fc_key_set *feed_keys)
 {
@@ -199,6 +201,8 @@ static void check_all_nodes(struct fc_alerts *alerts, bool should_report,
     alerts->nodes = now;
 }
 
+/* Adds one participant's nodes to `alerts->nodes`. With `should_report`, each node that is new to
+ * the set goes to report_node. */
 static void check_nodes_of(struct fc_alerts *alerts, const struct fc_hash *participant,
                            bool should_report, struct fc_key_set *feed_keys)
 {

@@ -62,6 +62,9 @@ static uint32_t next_batch_size(uint32_t entries, uint64_t target_us, uint64_t t
     return size > ENTRIES_MIN ? (uint32_t)size : ENTRIES_MIN;
 }
 
+/* Runs one batch if it is due and the load allows it. There are two batch sizes, which adapt
+ * separately: one for short batches between single writes, and one for all others. If a backlog
+ * remains, the size that was used is adjusted to the time that the batch took. */
 enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t now_us,
                                     enum fc_changelog_load load)
 {

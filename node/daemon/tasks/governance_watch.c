@@ -29,6 +29,8 @@ void fc_governance_watch_finish(struct fc_governance_watch *watch)
     fc_buf_finish(&watch->logged);
 }
 
+/* Pins the charters that have gone undisputed for `settle_after_ms`, and logs the newest of them. A
+ * pinned charter is also called "settled". */
 static enum fc_err settle_charters(const struct fc_governance_watch *watch, uint64_t now_ms)
 {
     const struct fc_service *service = watch->service;
@@ -66,6 +68,8 @@ static enum fc_err adopt_own_key(void *ctx, const struct fc_imposition *impositi
     return FC_OK;
 }
 
+/* Stores the impositions (keys that the governors chose for a participant) that are new in the
+ * ledger, and makes the next check of the findings due at once. */
 static enum fc_err remember_impositions(struct fc_governance_watch *watch, uint64_t now_ms)
 {
     struct fc_replica *replica = watch->service->replica;
@@ -111,6 +115,8 @@ static void log_if_new(void *ctx, const struct fc_finding *finding)
         fc_log_say(report->watch->log, FC_LOG_WARNING, "%s", finding->text);
 }
 
+/* Logs the findings that were absent at the last check, and replaces `watch->logged` with the
+ * hashes of all current findings. */
 static void log_findings(struct fc_governance_watch *watch, uint64_t now_ms)
 {
     struct report report = {.watch = watch};
