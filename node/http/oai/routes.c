@@ -35,13 +35,16 @@ struct response {
     char base[FC_HTTP_BASE_BYTES];
     /* the changelog's first and last times, and its number of deletions */
     struct fc_activity_summary log;
-    uint64_t date_ms;               /* the responseDate */
-    struct fc_buf body;             /* the content of the verb's element */
-    uint64_t items;                 /* records, headers or sets in `body` */
-    uint64_t content_bytes;         /* the size of the documents behind them */
-    bool more;                      /* the list has another page */
-    struct fc_pmh_records *records; /* during a time slice */
-    uint64_t slice_end_us;
+    uint64_t date_ms;       /* the responseDate */
+    struct fc_buf body;     /* the content of the verb's element */
+    uint64_t items;         /* records, headers or sets in `body` */
+    uint64_t content_bytes; /* the size of the documents behind them */
+    bool more;              /* the list has another page */
+    /* A long response is built in several time slices, between which other requests run. `records`
+     * writes records from the current slice's snapshot of the replica, and is NULL between
+     * slices. */
+    struct fc_pmh_records *records;
+    uint64_t slice_end_us; /* on the monotonic clock */
 };
 
 static void response_destroy(void *kept)
@@ -220,6 +223,9 @@ static enum fc_err estimate_size(struct response *response, struct fc_activity_s
     return err;
 }
 
+/* Serves ListRecords and ListIdentifiers. It appends the items after `list->after_us`, and then the
+ * resumption token. If it returns FC_E_AGAIN, it is called again in a later time slice and
+ * continues the same page. */
 static enum fc_err list_records(struct response *response)
 {
     const struct fc_pmh_list *list = &response->request.list;
@@ -231,6 +237,7 @@ static enum fc_err list_records(struct response *response)
     enum fc_err err = fc_activity_select(replica, &selection, put_item, response);
     if (response->more) {
         err = FC_OK; /* a full page is not an error */
+        /* Only the first page computes the list's size. Later pages get it from their token. */
         if (!response->request.arguments[FC_PMH_TOKEN])
             err = estimate_size(response, selection);
     }
