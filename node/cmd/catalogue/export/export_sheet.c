@@ -14,8 +14,9 @@
 struct exporter {
     struct fc_sheet_export *sheet;
     struct fc_export_absent absent; /* counts the documents that are missing or withheld */
-    /* `without_files` counts large datasets, whose files are listed in separate "part" entries that
-     * the sheet omits. */
+    /* The offers written, the entries skipped because they are not offers, and the large datasets
+     * among the offers. Those datasets list their files in separate "part" entries, which the sheet
+     * omits. */
     uint64_t written, non_offers, without_files;
 };
 

@@ -68,6 +68,8 @@ enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client
     struct fc_publisher publisher;
     uint32_t changed;
     bool is_published = has_entry(client, participant, FC_READING_KEY_ENTRY);
+    /* A participant with neither a published reading key nor groups has nothing to withdraw or
+     * replace. */
     if (!is_published && !has_entry(client, participant, index.text))
         return FC_EXIT_OK;
 
@@ -123,6 +125,8 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
     if (status != FC_EXIT_OK || fc_mark_find(&cli->home, FC_MARK_UNLISTED, participant->b) != FC_OK)
         return status;
 
+    /* Show the operator who is in the groups. That fails while the reading key is not on this node.
+     * The mark then stays, so that a later import of the key shows them. */
     if (fc_group_report_members(cli, client, participant) != FC_OK) {
         fc_cli_warn(cli,
                     "check who is in the groups of participant %.12s%s: they are listed when "

@@ -119,6 +119,7 @@ static enum fc_exit report_change(struct fc_cli *cli, struct fc_publisher *publi
     }
     if (cli->quiet && !cli->json)
         return FC_EXIT_OK;
+    /* Show the group's members, without its offers. */
     return fc_group_report_show(cli, publisher->client, &publisher->participant, name, false);
 }
 
