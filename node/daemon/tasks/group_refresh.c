@@ -118,6 +118,9 @@ static bool needs_reading_key(const struct fc_service *service, const struct fc_
     return true;
 }
 
+/* Creates a reading key in the home, and publishes its public half in the participant's feed. Only
+ * an error of the store (`err`) is returned. If the request is refused (`request_err`), the new key
+ * is removed again, so that a later run can retry. */
 static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
                                     const struct fc_hash *participant, uint64_t now_ms)
 {
@@ -148,6 +151,8 @@ static bool has_passed(uint64_t since_ms, uint64_t wait_ms, uint64_t now_ms)
     return now_ms - since_ms >= wait_ms;
 }
 
+/* Makes a reading key for each participant that needs one and has a user with the reader role here.
+ * This runs at most every RECHECK_MS, and only while some feed has groups. */
 static enum fc_err make_missing_reading_keys(struct fc_group_keeper *keeper, uint64_t now_ms)
 {
     struct fc_grant *grants = NULL;
@@ -196,6 +201,8 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes
                                 uint64_t now_ms)
 {
     struct fc_replica *replica = keeper->service->replica;
+    /* The groups are checked when the replica has changed or, if any feed has groups, when this
+     * interval is over. In between, only the reading keys are checked. */
     const uint64_t interval_ms =
         keeper->awaits_document || pause_ms < RECHECK_MS ? RECHECK_MS : pause_ms;
     if (changes == keeper->changes &&

@@ -16,8 +16,9 @@ void fc_heartbeats_finish(struct fc_heartbeats *heartbeats)
     fc_feed_owners_finish(&heartbeats->owners);
 }
 
-/* A write without operations is a heartbeat. `err` is the store's result, and `code` the request's.
- * FC_E_COUNTER means that the key's record of what it has signed disagrees with the feed. */
+/* Signs a heartbeat, which is a write without operations. Only an error of the store (`err`) is
+ * returned. If the write is refused, `code` says why, and the refusal is logged. FC_E_COUNTER gets
+ * a warning, because the key's record of what it has signed then disagrees with the feed. */
 static enum fc_err sign_heartbeat(const struct fc_heartbeats *heartbeats,
                                   const struct fc_hash *participant, const char *name,
                                   uint64_t now_ms)

@@ -39,10 +39,14 @@ struct fc_offer_worker {
     uint64_t arrivals, arrival_us; /* the count of accepted records, and when it last changed */
     enum fc_err failure;           /* the last that was logged */
     struct fc_buf uncarried_list;  /* see fc_offer_worker_uncarried_list */
-    /* Batches are numbered from 1. `settled` is the last one that left no work due. */
+    /* Batches are numbered from 1, so `batches_begun` is the number of the latest. A batch
+     * "settles" if it leaves no work due, and `settled` is the number of the last batch that
+     * did. */
     uint64_t batches_begun, settled;
-    /* For fc_offer_worker_settle: the current request, the batch that must settle, and when to stop
-     * waiting for it (0 if nobody waits). */
+    /* The state of fc_offer_worker_settle. `request` identifies the erasure request that is
+     * waiting. `awaited_batch` is the first batch to begin after that request, and the wait ends
+     * when `settled` reaches it. `settle_deadline_us` is when to give up waiting, or 0 if nobody
+     * waits. */
     uint64_t request, awaited_batch, settle_deadline_us;
 };
 
@@ -126,6 +130,8 @@ static uint64_t pause_after_batch(const struct fc_offer_worker *worker, uint64_t
     return batch->has_dependencies ? PAUSE_US : QUIET_PAUSE_US;
 }
 
+/* Stores the batch that the thread has computed, and schedules the next. `err` is the result of the
+ * computation. */
 static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
 {
     struct fc_offer_batch *batch = &worker->batch;
@@ -190,6 +196,8 @@ enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
     if (self->settle_deadline_us == 0)
         self->settle_deadline_us = now_us + SETTLE_US;
 
+    /* Keep the caller waiting only while the thread can be expected to finish: the index is ready,
+     * the deadline has not passed, and batches are not failing. */
     const bool nothing_to_await = self->settled >= self->awaited_batch || !self->has_index;
     if (!nothing_to_await && now_us < self->settle_deadline_us && self->failure == FC_OK)
         return FC_E_AGAIN;
