@@ -101,10 +101,12 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
     fc_json_end(json);
 }
 
-/* Checks whether the offer may be published, and returns the change to plan for it. If the offer is
- * blocked, or comes from a source whose next harvest would undo the change, reports a problem and
- * returns FC_SHEET_FAILED. An offer that was only taken down may be published again, with a
- * warning. */
+/* Checks whether the offer may be published, and returns the change to plan for it. Three obstacles
+ * are reported as problems:
+ * - The key is blocked (`ruling` is FC_RULE_BLOCK). The result is FC_SHEET_FAILED.
+ * - The entry comes from a source, whose next harvest would undo the change. That fails too.
+ * - The current version was taken down, and `ruling` is 0: there is no block, not even a lifted
+ *   one. The offer may be published, with a warning. */
 static enum fc_sheet_change permitted_change(struct fc_sheet_plan *plan,
                                              const struct fc_sheet_offer *offer)
 {
@@ -272,7 +274,8 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
                                  struct fc_plan_entry *entry, struct fc_buf *content)
 {
     struct fc_buf entry_buf = {0};
-    /* for a public entry, only the fc_entry `offer.entry.entry` is set */
+    /* `offer.entry.entry` receives the struct fc_entry, whether the entry is public or restricted.
+     * The rest of `offer` is set only for a restricted offer. */
     struct fc_own_offer offer;
     struct fc_withheld withheld = {0};
     enum fc_err err = fc_replica_entry(feed->replica, &feed->participant, &entry->key_hash,

@@ -74,8 +74,10 @@ struct fc_sheet_plan {
      * would still do what its preview showed. */
     struct fc_hash hash;
 
-    /* The keys that the sheet needs. The first `sorted_count` are ordered by key hash, for
-     * searching, and the first `fetched_count` have been loaded. */
+    /* One element for each key that the sheet needs. The array has three consecutive ranges:
+     * - up to `sorted_count`, the keys of earlier rounds, which are loaded and sorted by key hash;
+     * - up to `fetched_count`, keys that this round has asked for and that have been loaded since;
+     * - up to `entry_count`, keys that are still to be loaded. */
     struct fc_plan_entry *entries;
     size_t entry_count, entry_cap, sorted_count, fetched_count;
     struct fc_plan_listed *listed; /* entries whose keys begin with `options.base` */

@@ -202,6 +202,7 @@ static void add_source(struct job *job)
     job->err = fc_source_choose_name(job->home, source->group[0] ? FC_SOURCE_UNNAMED : source->url,
                                      source->name);
     if (job->err == FC_OK)
+        /* With `true`, the source must be new: an existing one of this name is not overwritten. */
         job->err = fc_source_write(job->home, source, true);
     write_source(job, "source", source);
 }
@@ -273,6 +274,8 @@ static void reply_with_result(struct fc_http_call *call)
     }
 }
 
+/* The action that precedes reply_violations. It only checks that the source exists; find_source
+ * sets the job's refusal if it does not. */
 static void require_source(struct job *job)
 {
     (void)find_source(job);
