@@ -331,7 +331,9 @@ enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file)
     return install(cli, NULL, file, &key);
 }
 
-/* A participant may have several keys, so all are installed before any is used. */
+/* Imports all exported reading keys in the folder, in two passes. The first installs the keys. The
+ * second finishes the work that has waited for them since a recovery. The passes are separate
+ * because a participant may have several keys, which must all be there before any is used. */
 static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, const char *folder)
 {
     struct fc_directory files;

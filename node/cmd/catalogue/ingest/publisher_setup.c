@@ -209,6 +209,8 @@ static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher
     struct former_key former = {.key = publisher->feed_key};
     struct fc_message_participant participant;
     struct fc_certificate current_certificate;
+    /* Find the participant that once had this key, and check that its current certificate has
+     * another. */
     if (fc_client_records(publisher->client, match_former_key, &former) != FC_OK ||
         fc_client_participant(publisher->client, &former.participant, &participant) != FC_OK ||
         fc_message_certificate(&participant, &current_certificate) != FC_OK ||
