@@ -30,22 +30,28 @@ void fc_restore_watch_init(struct fc_restore_watch *watch, const struct fc_servi
     fc_log_say(log, FC_LOG_WARNING, "this node was " FC_RESTORED_TEXT ": " FC_RESTORED_REMEDY);
 }
 
-/* Resumes serving once the node has caught up with a majority, or the operator has accepted the
- * restore with `fedcat restore --caught-up`. After a timeout, one peer's confirmation is enough,
- * because serving too early can be undone, unlike replacing a feed key. */
+/* Ends the wait after a restore, and resumes serving entries, in any of three cases:
+ *
+ * 1. A majority of the surveyed nodes confirms that this node has all that they have.
+ * 2. At least one node has confirmed that for MAJORITY_TIMEOUT_US. One is enough, because serving
+ * too early can be undone, unlike replacing a feed key.
+ * 3. The operator has accepted the restore with `fedcat restore --caught-up`, after which
+ * fc_restored_pending is false. */
 static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
 {
     const struct fc_service *service = watch->service;
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX];
     struct fc_core_status status;
     fc_core_get_status(service->core, &status);
-    /* The survey asks other nodes whether this one has all that they have; one that confirms it is
-     * "current". `false` continues the running survey. The timeout runs only while at least one
-     * node is current and no feed is being fetched or waiting for disk space. */
+
+    /* `false` continues the running survey instead of starting a new one. The timeout starts again
+     * while no node has confirmed (FC_SURVEY_NOTHING), or a feed is being fetched or waits for disk
+     * space. */
     enum fc_survey_result result =
         fc_survey_result(nodes, fc_core_survey(service->core, false, nodes));
     if (result == FC_SURVEY_NOTHING || status.loading > 0 || status.feeds_waiting > 0)
         watch->serve_at_us = now_us + MAJORITY_TIMEOUT_US;
+
     /* A majority counts only if no full sync is running and all connected peers (`open`) are in
      * sync. */
     bool has_caught_up =
@@ -55,6 +61,7 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
         return;
     if (!has_caught_up && fc_restored_pending(service->home))
         return; /* the operator has not accepted it either */
+
     watch->pending = false;
     fc_core_withhold(service->core, 0); /* 0: withhold nothing */
     fc_log_say(watch->log, FC_LOG_INFO, "%s: serving entries again",
@@ -86,6 +93,7 @@ static void warn_if_key_replaced(const struct fc_restore_watch *watch, const cha
                    replacement->incarnation, replacement->floor);
 }
 
+/* A feed starts with incarnation 1, and each recovery begins the next incarnation. */
 uint64_t fc_restore_watch_recoveries(const struct fc_ledger *ledger)
 {
     uint64_t count = 0;

@@ -24,6 +24,8 @@ static enum fc_err store_piece(const struct run *run, struct fc_span piece)
     return fc_service_call(run->service, FC_VERB_KEEP_PIECE, &arguments, run->now_ms, &code);
 }
 
+/* Publishes a piece in the operator's feed. Only an error of the store is returned. A refusal
+ * (`code`) is logged, unless the previous attempt was refused too. */
 static enum fc_err publish(const struct run *run, const struct fc_hash *hash, struct fc_span piece)
 {
     char key[FC_CARRIER_KEY_BYTES];

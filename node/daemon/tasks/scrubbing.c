@@ -126,6 +126,12 @@ uint64_t fc_scrubbing_due_us(const struct fc_scrubbing *scrubbing)
     return scrubbing->finished < scrubbing->wanted ? scrubbing->next_us : UINT64_MAX;
 }
 
+/* Advances the scrubbing by one step. Before a pass can start, `drop_copies` must have succeeded,
+ * and no long reader may be running. The pass then checks the store's pages and copies the rows
+ * (step_pass).
+ *
+ * Tickets are answered by the numbers of passes. So a request that fails early or needs no work
+ * also uses up a number, although no real pass runs. */
 void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long_reader)
 {
     uint64_t pause_us = PAUSE_US;

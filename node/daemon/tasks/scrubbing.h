@@ -17,7 +17,8 @@ struct fc_scrubbing { /* set the first two members, and zero the others */
      * request. Returns FC_E_AGAIN while some remain. */
     enum fc_err (*drop_copies)(void *ctx, uint64_t request);
     void *ctx;
-    uint64_t requests; /* how many were made */
+    /* the number of requests so far, which identifies the latest to `drop_copies` */
+    uint64_t requests;
     /* Passes are numbered from 1, and a ticket is the number of a pass. These are the last that was
      * requested, started and finished. */
     uint64_t wanted, started, finished;
