@@ -225,6 +225,9 @@ static void print_risks(struct fc_cli *cli, const struct fc_source *source,
                 result->risks->is_certain ? "deleted" : "deleted or restricted", cli);
 }
 
+/* Prints the outcome of a harvest that ended with `err`, and returns the exit status.
+ * `result->problem` is the message for `err`. If it is set although `err` is FC_OK, the harvest has
+ * succeeded only in part. */
 static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *source,
                                   const struct fc_harvest_result *result, enum fc_err err)
 {

@@ -194,8 +194,9 @@ static enum fc_exit read_issuers(struct fc_cli *cli, struct fc_client *client,
     if (status != FC_EXIT_OK)
         return status;
     /* The list is one named section of the federation's rules. fc_ledger_ruling finds the
-     * governors' current decision about that section. Such a decision has the format of a takedown
-     * record, and its `commitment` field is the hash by which the section's data is fetched. */
+     * governors' current decision about it, by the federation's id (the hash of the first charter)
+     * and the hash of the section's name. The decision is stored as a takedown record, whose
+     * `commitment` field holds the hash by which the section's data is fetched. */
     const struct fc_hash *federation = &fc_ledger_charter_version(ledger, 1)->record.hash;
     const struct fc_ruling ruling = fc_ledger_ruling(ledger, federation, &name);
     if (ruling.rule.kind == FC_RULE_SECTION)
