@@ -62,6 +62,10 @@ static enum fc_err erase_once(struct fc_erasure_pass *pass, const char *key_path
                             result);
 }
 
+/* Erases one counter's documents, retrying while the counter is locked, and reports the outcome.
+ * Sets `pass->feed_behind` if the store still lacks the last delta. `path` is the counter's file
+ * relative to the home, and `key_path` is the full path of its key. FC_E_COUNTER means that the
+ * counter is damaged. */
 static void erase_counter(struct fc_erasure_pass *pass, const char *path, const char *key_path)
 {
     struct fc_counter_erasure result = {0};
@@ -89,6 +93,7 @@ static void erase_counter(struct fc_erasure_pass *pass, const char *path, const 
         fc_erasure_report_done(pass, path, "erased the documents in the counter");
 }
 
+/* Erases the counter if `name` is one of its two files, KEY.count0 and KEY.count1. */
 static void visit_counter(struct fc_erasure_pass *pass, const char *path, const char *name)
 {
     const char *suffix = strrchr(name, '.');
@@ -101,7 +106,8 @@ static void visit_counter(struct fc_erasure_pass *pass, const char *path, const 
         return;
     }
 
-    /* One call erases both files, so KEY.count1 is handled here only if KEY.count0 is missing. */
+    /* One call erases both files, so KEY.count1 is handled only if KEY.count0 is missing.
+     * `key_path` is first changed to KEY.count0 for that test, and then cut down to KEY. */
     size_t len = strlen(key_path);
     key_path[len - 1] = '0';
     if (is_count0 || access(key_path, F_OK) != 0) {

@@ -23,6 +23,9 @@ static bool has_file(const char *folder, const char *name)
     return found;
 }
 
+/* Examines one file or directory in the home. A set-aside store is deleted after its grace period,
+ * unless a feed here is behind its key. The remains of an interrupted restore are deleted too.
+ * Other copies of a store, and links to set-aside stores, are only reported. */
 static void erase_old_store(struct fc_erasure_pass *pass, const char *path, const char *name)
 {
     struct stat status;

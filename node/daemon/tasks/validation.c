@@ -92,7 +92,8 @@ uint64_t fc_judging_due_us(const struct fc_judging *validator)
 static void handle_failure(struct fc_judging *validator, enum fc_err err, uint64_t now_us)
 {
     bool is_transient = err == FC_E_AGAIN || err == FC_E_MISSING || err == FC_E_MAP_FULL;
-    /* `has_changes` selects which of the two times applies: see the function above. */
+    /* fc_judging_due_us uses `next_us` if `has_changes` is set, and otherwise `recheck_us`. So a
+     * transient error is retried soon, and a lasting one later. */
     validator->has_changes = is_transient;
     validator->next_us = now_us + RETRY_US;
     validator->recheck_us = now_us + RETRY_FAILED_US;

@@ -19,6 +19,8 @@ void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing)
 }
 
 enum fc_err fc_view_scrubbing_answer(void *ctx, uint64_t *ticket)
+/* The first call asks only for a pass over the main store. The pass over the views is requested by
+ * the first poll that finds the main store done. */
 {
     struct fc_view_scrubbing *scrubbing = ctx;
     if (*ticket == 0)
@@ -119,6 +121,8 @@ static enum fc_err step_view(struct fc_view_scrubbing *scrubbing, uint64_t now_u
     return err == FC_OK || err == FC_E_CORRUPT ? FC_E_AGAIN : err;
 }
 
+/* Advances the pass over the views by one step: begins the pass, continues with the current view,
+ * or moves on to the next view. Records the result when the pass ends. */
 void fc_view_scrubbing_run(struct fc_view_scrubbing *scrubbing, uint64_t now_us)
 {
     if (now_us < fc_view_scrubbing_due_us(scrubbing))

@@ -416,8 +416,9 @@ static bool is_public_dataset(const struct fc_json_view *package)
     return !fc_json_view_is(type, "harvest") && !fc_json_view_is(type, "showcase");
 }
 
-/* Whether the package was added before, going by an IRI that adding it puts into the graph: the URL
- * of its original record, or else its key. */
+/* Whether the package was added before. `original` is an IRI that is in the graph once the package
+ * has been added: the URL of the package in the portal's API, or its key if the portal is
+ * unknown. */
 static bool is_added(const struct fc_json_map *map, const char *original)
 {
     return fc_rdf_find_iri(map->catalogue->rdf, original) != FC_RDF_NONE;
