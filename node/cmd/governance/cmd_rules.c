@@ -255,9 +255,11 @@ static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *le
         fc_ledger_next_serial(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
     if (input->action != PRIVATE)
         return serial;
-    /* Nodes keep obeying a "private on" rule even if their ledger has lost it, so the new serial
-     * must also exceed the one that this node remembers. The remembered serial is ignored if that
-     * would skip more than FC_SKIPPED_NUMBERS_MAX numbers. */
+    /* A node remembers the last privacy rule in its home, and keeps obeying "private on" even if
+     * its ledger has lost that rule. The new rule must supersede the remembered one too. For
+     * example, if the ledger suggests serial 3 but this node remembers 5, the result is 6. The
+     * remembered serial is ignored if following it would skip more than FC_SKIPPED_NUMBERS_MAX
+     * numbers. */
     const uint64_t last = fc_privacy_rule_of_home(&cli->home, ledger).last.serial;
     return last >= serial && last - serial < FC_SKIPPED_NUMBERS_MAX ? last + 1 : serial;
 }
@@ -338,7 +340,7 @@ static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const 
     fc_client_close(client);
 
     const bool published = status == FC_EXIT_OK;
-    common.open_keys = &signing;
+    common.open_keys = &signing; /* so that the keys are not opened a second time */
     if (published)
         status = fc_governance_issue_all(cli, &common, ledger, fc_buf_span(&record), "rule.fcr");
     if (published && input->makes_private)
