@@ -146,7 +146,9 @@ static void copy_string(struct fc_span value, char *out, size_t size)
     out[plain ? len : 0] = 0;
 }
 
-/* An identifier that is not globally unique is qualified by the catalogue's host. */
+/* Returns the entry key for an identifier. A URL or URN is its own key, and a UUID becomes
+ * urn:uuid:ID. Any other identifier is not globally unique, so it becomes
+ * urn:fedcat:data-json:HOST:ID. */
 static const char *key_of(struct conversion *conv, const char *id)
 {
     const struct fc_span span = fc_span_str(id);
@@ -311,6 +313,9 @@ static fc_rdf_id add_record(struct conversion *conv, struct fc_span text, const 
     return node;
 }
 
+/* Converts the records that are queued in `conv->embedded`. Each is a digit (its index into
+ * `lists`), followed by its JSON. Converting a record may queue further ones, so each round takes
+ * the queue over and leaves an empty one. */
 static void add_embedded(struct conversion *conv)
 {
     while (conv->embedded.len > 0 && conv->map.err == FC_OK) { /* they may hold further ones */
@@ -379,6 +384,8 @@ static void add_nested(struct conversion *conv, struct fc_span text, unsigned de
     conv->catalogue = outer;
 }
 
+/* Adds an item of `list` as a plain record or as a nested catalogue. The item's own "@type" takes
+ * precedence over the kind of list. */
 static void add_item(struct conversion *conv, struct fc_span item, const struct list *list,
                      unsigned depth)
 {

@@ -68,7 +68,11 @@ static void add_code(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_add_text(map, subject, rule->property, node->text, NULL);
 }
 
-/* An element holds a licence, an access level or another statement. */
+/* Converts one rights element. The first case that applies decides:
+ * 1. A known access level becomes dct:accessRights, unless the record already has one.
+ * 2. A URL becomes dct:license if it seems to be a licence's, and otherwise dct:rights.
+ * 3. The name of a known licence becomes dct:license, as an IRI if it has one.
+ * 4. Any other text becomes a statement of rights. */
 static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
