@@ -249,6 +249,9 @@ enum fc_exit fc_ruleset_draft_init(struct fc_ruleset_draft *draft, struct fc_cli
     struct fc_ruleset *amended = NULL;
     struct fc_error error;
     *draft = (struct fc_ruleset_draft){0};
+    /* NULL asks for the rule set in force. FC_E_MISSING means that there is none, and FC_E_AGAIN
+     * that it has not fully arrived. With --fresh or --amend, the draft does not start from it, so
+     * a failure does not matter. */
     enum fc_err err = fc_client_ruleset(client, NULL, &draft->in_force, &error);
     if (err != FC_OK && err != FC_E_MISSING && !edit->fresh && !edit->amend) {
         fc_cli_warn(cli, "cannot load the rule set in force: %s. To replace all of it, use --fresh",

@@ -46,6 +46,7 @@ static enum fc_exit export_files(struct fc_cli *cli, const struct fc_ruleset_fil
         if (asprintf(&path, "%s/%.*s", folder, (int)file->name.len, (const char *)file->name.data) <
             0)
             return fc_cli_fail(cli, FC_E_NOMEM, "%s", folder);
+        /* The last argument forbids overwriting: an existing file gives FC_E_KNOWN. */
         enum fc_err err = fc_file_write(path, file->content, 0644, true);
         if (err == FC_E_KNOWN) {
             fc_cli_warn(cli, "%s exists already: export into an empty folder", path);

@@ -28,7 +28,8 @@ struct feed {
 struct cause { /* a violation, or a reason why entries cannot be checked */
     /* The description of the cause, and the key of the first entry that had it. */
     char *text, *example;
-    /* `last_entry` is the number of the entry counted last, so that each entry counts only once. */
+    /* `entries` counts the entries that have this cause. An entry can have the same cause several
+     * times, so `last_entry` keeps the number of the entry counted last. */
     uint64_t entries, last_entry;
 };
 
