@@ -191,6 +191,8 @@ static bool is_reference(const struct fc_json_value *node)
     return name && strcmp(name, "@id") == 0 && !fc_json_next(node, &cursor, &value);
 }
 
+/* Writes any JSON-LD value: an array, a list, a literal, a reference or a node. `role` comes from
+ * the value's property, and decides what becomes of its id. */
 static void put_value(struct reader *reader, struct fc_json *json, const char *name,
                       const struct fc_json_value *value, enum role role)
 {
@@ -281,23 +283,27 @@ static void make_key(const struct reader *reader, const struct fc_json_value *no
     fc_dsp_upstream_part(id, key);
 }
 
-/* Writes a dataset's key to `key`, and returns whether to add the dataset. A dataset whose key is
- * already taken is skipped. If no key can be made, `key` stays empty, and the dataset is added only
- * if it comes from a file. */
+/* Chooses a dataset's key, writes it to `key` and marks it as used. Returns whether to add the
+ * dataset, which is false if the key is already taken.
+ *
+ * Normally make_key supplies the key. If it cannot, `key` stays empty, and the dataset is added
+ * only if it comes from a file.
+ *
+ * In a file with a base URL, a local id is first resolved against that URL, as in any other import,
+ * so that existing entries keep their keys. */
 static bool assign_key(struct reader *reader, const struct fc_json_value *node, const char *id,
                        struct fc_buf *key)
 {
-    /* In a file with a base URL, a local id is resolved against that URL as in any other import, so
-     * that existing entries keep their keys. Nested catalogues may come from different connectors
-     * that use the same id. So if the key is taken there, go on to make one from the connector's
-     * URL. */
     if (reader->base && id && !fc_dsp_upstream_is_key(id)) {
         fc_iri_resolve(fc_span_str(reader->base), fc_span_str(id), key);
         const bool is_free = !key->failed && claim_key(reader, fc_buf_span(key));
+        /* Fall back on make_key only if the key is taken and the dataset is in a nested catalogue.
+         * Such catalogues may come from different connectors that use the same id. */
         if (is_free || key->failed || !reader->scope->outer)
             return is_free;
         fc_buf_clear(key);
     }
+
     if (id)
         make_key(reader, node, id, key);
     if (key->failed)
@@ -449,7 +455,9 @@ static enum fc_err add_datasets(struct fc_catalogue *catalogue, const char *name
     return err;
 }
 
-/* `reader` has only its catalogue, `from_file` and `base` set. */
+/* Expands a response, rewrites its datasets and adds them to the catalogue. In `reader`, the caller
+ * sets only `catalogue`, `from_file` and `base`. If `connector` is empty, the response's first
+ * service supplies it. */
 static enum fc_err read_response(struct reader reader, const char *name, struct fc_span connector,
                                  struct fc_span response, struct fc_error *error)
 {

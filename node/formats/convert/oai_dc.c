@@ -105,7 +105,10 @@ static void add_dates(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     earliest, NULL);
 }
 
-/* dc:rights holds licences, access rights and other statements alike. */
+/* Converts one rights element, which may hold an access level, a URL, the name of a licence or free
+ * text; the branches follow that order. Whatever is neither an access level nor a licence becomes
+ * dct:rights, the rule's property. A text whose licence has an IRI is added both ways: the text as
+ * dct:rights, and the IRI as dct:license. */
 static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
@@ -244,6 +247,8 @@ static const struct fc_xml_rule rules[] = {
     CALL("**/identifier", FC_DCAT "distribution", add_file),
     FC_XML_END};
 
+/* Adds the statements of one Dublin Core record under `key`. The record is a dcat:Dataset if any of
+ * its dc:type values denotes a dataset, and otherwise a dcat:Resource. */
 static void describe_record(struct fc_xml_map *map, const char *key,
                             const struct fc_xml_node *record)
 {
@@ -360,7 +365,8 @@ enum fc_err fc_oai_dc_add(struct fc_catalogue *catalogue, const char *key, struc
     return err == FC_OK && records.skipped > 0 ? FC_E_FORMAT : err;
 }
 
-/* RDF, feeds and web pages have elements of Dublin Core too, but none of its containers. */
+/* Accepts XML that mentions Dublin Core and has a <dc> or <qualifieddc> element, or an OAI-PMH
+ * <record>. The namespace alone is not enough, because RDF, feeds and web pages use it too. */
 static bool detect(struct fc_span text)
 {
     enum { HEAD_BYTES = 64 * 1024 };
