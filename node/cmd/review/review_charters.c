@@ -30,7 +30,8 @@ static enum fc_err collect_complete(const struct fc_review *review, const struct
     return fc_buf_check(out);
 }
 
-/* Returns FC_EXIT_REFUSED, after printing why, if the draft must not be signed or submitted. */
+/* Returns FC_EXIT_REFUSED, after printing why, if the draft must not be signed or submitted. As a
+ * side effect, it may save the draft in the home. */
 static enum fc_exit check_item(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                const struct fc_review_item *item,
                                const struct fc_next_charter *draft)
@@ -126,6 +127,8 @@ static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_rotation_guard
     return fc_cli_fail(cli, err, "signing");
 }
 
+/* Signs the chosen drafts. A draft that is refused is removed from the review, and `*refused` is
+ * set. */
 enum fc_exit fc_review_sign_charters(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_signing *signing, struct fc_review *review,
                                      bool *refused)

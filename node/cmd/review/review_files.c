@@ -64,8 +64,8 @@ static bool is_recovery(const struct fc_record *record)
            fc_certificate_parse(record, &certificate) == FC_OK && certificate.r > 0;
 }
 
-/* Whether the file has a signed delta, a descriptor or a recovery, and nothing that awaits a
- * governor's signature. */
+/* Whether the file can be submitted without a review. It must have a signed delta, a descriptor or
+ * a recovery, and nothing that awaits a governor's signature. */
 static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
 {
     struct fc_record_file file = {0};

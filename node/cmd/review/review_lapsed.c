@@ -74,8 +74,8 @@ static enum fc_err add_reissued(struct reissue *reissue, const struct fc_record 
 
     fc_buf_finish(&item.lapsed);
     fc_buf_finish(&item.record);
-    /* Only a lack of memory is an error. A record that cannot be reissued, such as a recovery, is
-     * skipped. */
+    /* A new item gets here only if the list could not grow. Only a lack of memory is an error: a
+     * record that cannot be reissued, such as a recovery, is skipped. */
     return is_new || err == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
 }
 
@@ -152,6 +152,8 @@ static enum fc_err save_unfinished(const char *path, const struct fc_buf *record
     return err;
 }
 
+/* Adds both kinds of lapsed decision to the review. On a node, HOME/lapsed.fcr is first loaded into
+ * the review, and afterwards rewritten with the unfinished decisions that are still on offer. */
 enum fc_exit fc_review_add_lapsed(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
                                   struct fc_review *review)
 {

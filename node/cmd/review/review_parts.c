@@ -139,6 +139,8 @@ static bool matches_any_id(const struct fc_review_item *item, const char *const 
     return false;
 }
 
+/* Loads the pending records into `review` and links the parts to their datasets, so that
+ * fc_review_drop can find the parts. */
 static enum fc_exit list_pending(struct fc_cli *cli, struct fc_review *review)
 {
     struct fc_ledger *ledger = NULL;
