@@ -20,7 +20,9 @@
 #include "store/util/os/spill.h"
 #include "store/util/sorted.h"
 
-/* The flags in `conversion.marks`. The values 1 to 16 are the shapes' `bit`s. */
+/* The flags in `conversion.marks`, which has one byte for each term. The five low bits record which
+ * shapes the term has been described with (`shape.bit`). These three say how the original
+ * statements use the term. */
 enum {
     LISTED = 32,      /* the value of a listing property, such as schema:dataset */
     CITED = 64,       /* the value of any other property */
@@ -405,6 +407,8 @@ static bool row_applies(const struct row *row, const struct statement *statement
     return true;
 }
 
+/* Adds the DCAT class and properties of `node`, by applying each row of `shape` to the node's
+ * original statements. A node is described only once with each shape. */
 static void describe_node(struct conversion *conv, fc_rdf_id node, const struct shape *shape)
 {
     if (conv->marks[node] & shape->bit)
@@ -416,6 +420,8 @@ static void describe_node(struct conversion *conv, fc_rdf_id node, const struct 
 
     for (const struct row *row = shape->rows; row->property; row++) {
         const struct statement *first = best_statement(statements, row->meaning);
+        /* Skip a row that has no statement to convert, and a fallback row whose property has just
+         * got a value. */
         if (!first ||
             (row->only_best && last_property && strcmp(last_property, row->property) == 0))
             continue;
@@ -437,6 +443,8 @@ static bool is_listing(const struct fc_rdf *rdf, fc_rdf_id property)
            fc_rdf_is(rdf, property, FC_DCAT "dataset");
 }
 
+/* Step 1: copies the graph's statements to `conv->originals` with their meanings, and marks the
+ * terms as IS_DATASET, LISTED or CITED. */
 static void read_statements(struct conversion *conv)
 {
     const struct fc_rdf_triple *triples = fc_rdf_all(conv->rdf, &conv->count);
@@ -498,7 +506,9 @@ static void convert_listing(struct conversion *conv, struct statement *statement
     }
 }
 
-/* Relies on fc_rdf_filter visiting the statements in order, the original ones first. */
+/* The filter for step 4: keeps all new statements, and the originals that were not converted.
+ * fc_rdf_filter visits the statements in order, the originals first, so the number of earlier calls
+ * is an index into `originals`. */
 static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
 {
     struct conversion *conv = ctx;

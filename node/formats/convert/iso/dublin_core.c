@@ -5,8 +5,8 @@
 #include "node/formats/convert/iso/internal.h"
 
 /* Handles one <license>, <accessRights> or <rights> element. The first element that names a licence
- * sets the record's licence. The first that names an access level becomes dct:accessRights. Every
- * element except that one is also kept as a statement of rights. */
+ * sets the record's licence. The first that names an access level becomes only dct:accessRights.
+ * All other elements, including the licence, are kept as statements of rights. */
 static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
