@@ -56,6 +56,7 @@ static enum fc_err add_document(struct fc_validate_data *data, const char *base,
 
     enum fc_err err = fc_envelope_open(unit->bytes, true, &arena, &envelope, &error);
     if (err != FC_OK)
+        /* Record the error, with its line converted from the document's numbering to the file's. */
         fc_rdf_say(&data->error, unit->line + (error.line > 0 ? error.line - 1 : 0), error.column,
                    "%s", error.text);
     for (const struct fc_envelope_part *part = envelope.texts.first; part && err == FC_OK;
@@ -136,9 +137,10 @@ void fc_validate_data_add_notices(const struct fc_validate_data *data,
 {
     const struct fc_catalogue *catalogue = &data->catalogue;
     fc_validate_diagnostics(outcome, &catalogue->odds);
-    /* `unread_files` counts both the unreadable rows of a table and the unreadable files of an
-     * archive. Files have a diagnostic of the kind UNREAD in `odds`, and were reported above. So if
-     * there is no such diagnostic, the count is one of rows. */
+    /* Report the rows of a table that could not be read. Despite its name, `unread_files` counts
+     * such rows as well as the unreadable files of an archive. Only files also get an UNREAD
+     * diagnostic in `odds`, which was reported above. If the first slot for that kind is empty, the
+     * number therefore refers to rows. */
     if (catalogue->unread_files > 0 && catalogue->odds.kept[FC_RDF_DIAGNOSTIC_UNREAD][0].count == 0)
         fc_validate_notice(outcome, FC_VALIDATE_UNREADABLE,
                            "%s: rows that cannot be read, and were not checked: %" PRIu64,

@@ -85,7 +85,8 @@ static void on_split_error(void *ctx, unsigned line, unsigned column, const char
     on_error(ctx, place, text);
 }
 
-/* `place` is the file's name, followed by ":LINE" unless the document is all of it. */
+/* Called for each document of an NDJSON file. It takes the line number from `place`, which is
+ * "FILE:LINE", or just "FILE" if the document is the whole file. */
 static enum fc_err on_line(void *ctx, const char *place, struct fc_span bytes)
 {
     const struct reading *reading = ctx;

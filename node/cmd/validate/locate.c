@@ -7,9 +7,9 @@ enum { DEPTH_MAX = 4, STEPS_MAX = 10000 }; /* of the search for a blank node */
 
 struct search {
     const struct fc_rdf *rdf;
-    const struct fc_violation *violation;
-    fc_rdf_id property;
-    unsigned steps;
+    const struct fc_violation *violation; /* the violation whose focus node is sought */
+    fc_rdf_id property;                   /* the violation's property in `rdf`, or FC_RDF_NONE */
+    unsigned steps;                       /* the links followed so far, up to STEPS_MAX */
 };
 
 /* Looks among the node's values of `search->property` for the one that the violation quotes.

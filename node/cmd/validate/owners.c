@@ -11,8 +11,10 @@
  * other node can own a TOP_LEVEL one. */
 enum { REFERRED = 128, TOP_LEVEL = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
 
-/* `kinds` and `owners` are indexed by term id, and `type` is the id of rdf:type. The nodes in
- * `queue` from `done` to `queued` are still to be expanded. */
+/* The state of a breadth-first search through the graph. `kinds` has each term's flags and `owners`
+ * its owner; both are indexed by term id, and have `terms` elements. `type` is the id of rdf:type.
+ * The nodes in `queue` from `done` up to `queued` have an owner, but their links are still to be
+ * followed. */
 struct search {
     const struct fc_rdf *rdf;
     uint8_t *kinds;
@@ -20,15 +22,17 @@ struct search {
     size_t terms, queued, done;
 };
 
-/* Makes each ownerless node with one of the `wanted` flags and none of the `unwanted` its own
- * owner. A breadth-first search from all of them at once then gives each node that they lead to the
- * nearest as its owner. Links to classes (rdf:type) are not followed. */
+/* Runs one round. Its starting points are the ownerless nodes that have one of the `wanted` flags
+ * and none of the `unwanted`. Each of them becomes its own owner. The search then spreads from all
+ * starting points at once, so an ownerless node goes to the nearest one. Links to classes
+ * (rdf:type) and to TOP_LEVEL nodes are not followed. */
 static void assign_owners(struct search *search, uint8_t wanted, uint8_t unwanted)
 {
     for (fc_rdf_id id = 0; id < search->terms; id++)
         if (search->owners[id] == FC_RDF_NONE && (search->kinds[id] & wanted) &&
             !(search->kinds[id] & unwanted))
             search->queue[search->queued++] = search->owners[id] = id;
+
     for (; search->done < search->queued; search->done++) {
         size_t count;
         const struct fc_rdf_triple *triples =
