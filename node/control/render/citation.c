@@ -106,10 +106,13 @@ void fc_citation_write(const struct fc_description *description, const char *lan
     if (!title || !description->kind || strcmp(description->kind, "dataset") != 0)
         return;
 
-    /* The provider is cited as the publisher if the document names no publisher. There is one
-     * special case: a dataset with several providers that are not simply its creators is cited
-     * without any publisher. `provider` has no name then, so the assignment below gives NULL. If
-     * the providers are the creators, both lists share one array. */
+    /* Choose the name to cite as the publisher:
+     * - Normally it is the document's publisher or, if there is none, its provider.
+     * - If the dataset has several providers that are not just its creators, nobody is cited.
+     *   `provider` has no name when there are several, so the assignment below gives NULL.
+     *
+     * The pointer comparison works because providers that were taken from the creators share the
+     * creators' array. */
     const bool has_separate_providers = description->several_providers &&
                                         description->providers.items != description->creators.items;
     if (!publisher || has_separate_providers)

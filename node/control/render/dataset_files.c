@@ -145,6 +145,8 @@ enum fc_err fc_files_list(struct fc_files *files,
     size_t count = fc_sort_unique(keys, part_keys.len / sizeof *keys, sizeof(struct fc_span),
                                   fc_compare_spans);
 
+    /* List one part after another; list_part advances `files->at`. Stop early, with `more` set, if
+     * there is no way to read parts or this page has read enough of them. */
     for (unsigned parts = 0; err == FC_OK && !files->more && files->at.part <= count; parts++) {
         files->more = !files->read || (files->limit > 0 && parts == PARTS_PER_PAGE);
         if (!files->more)

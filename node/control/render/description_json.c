@@ -229,7 +229,9 @@ static void put_plans(const struct writer *writer, struct fc_desc_plans plans)
     fc_json_end(writer->json);
 }
 
-/* NOLINTNEXTLINE(misc-no-recursion): the description bounds the depth */
+/* Writes the operands of `group` as an array. An operand is either a comparison or another group,
+ * such as "and", which is written as a nested array.
+ * NOLINTNEXTLINE(misc-no-recursion): the description bounds the depth */
 static void put_constraints(const struct writer *writer, const char *key,
                             const struct fc_desc_constraint *group)
 {
