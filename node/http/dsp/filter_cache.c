@@ -71,6 +71,8 @@ struct fc_hash fc_dsp_tally_last_key(const struct fc_dsp_tally *tally, uint32_t 
     return key_hash;
 }
 
+/* Skips the counted buckets that lie wholly before the next dataset that the caller wants, and adds
+ * their outcomes to `counts`. Returns the first bucket that the caller must read. */
 uint32_t fc_dsp_tally_pass(const struct fc_dsp_tally *tally, uint32_t bucket,
                            uint64_t dataset_limit, uint64_t counts[FC_DSP_OUTCOMES])
 {

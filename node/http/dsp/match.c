@@ -399,11 +399,11 @@ static bool may_contain_path(struct prefilter *prefilter, const struct fc_dsp_cr
 }
 
 /* Whether the criterion can match only if its path and value are written in the document. That is
- * so for a criterion that is not negated and has a path but no field.
+ * so for a criterion that is not negated and has a path (`way`) but no field.
  *
- * A criterion on FC_DSP_TYPE also matches the entry's kind, such as "dataset", which is derived and
- * need not be written anywhere. So it qualifies only if all its values have a colon, as IRIs do and
- * kinds do not. */
+ * One field can qualify too. A criterion on FC_DSP_TYPE matches either a class in the document or
+ * the entry's kind, such as "dataset". The kind is derived, and need not be written anywhere. No
+ * kind has a colon, so the criterion qualifies if each of its values has one. */
 static bool must_occur_in_text(const struct fc_dsp_criterion *criterion)
 {
     if (!criterion->way || is_negated(criterion))
