@@ -88,7 +88,8 @@ static size_t run_job(void *ctx, void *validators, void *arg)
     return job->outcome.arena.total_bytes;
 }
 
-/* Reports the oldest jobs: all of them, or until there is room for another. */
+/* Waits for the oldest jobs, in order, and prints their results. With `all`, it does so for every
+ * job. Otherwise it stops as soon as there is room for another job. */
 static enum fc_err report_finished_jobs(struct scheduler *scheduler, bool all)
 {
     enum fc_err err = FC_OK;

@@ -28,13 +28,14 @@ struct part {
     struct fc_buf content;
 };
 
+/* The state of validating one document or catalogue. */
 struct rule_check {
     struct fc_document_validator *validator;
     const struct fc_validate_read_options *reading;
     struct fc_validate_outcome *outcome;
-    struct fc_validate_data *data;
-    bool lines_indexed; /* the data's lines are ready for lookups */
-    struct part *parts; /* of the entry that comes next */
+    struct fc_validate_data *data; /* the input's graph, in which source lines are looked up */
+    bool lines_indexed;            /* the data's lines are ready for lookups */
+    struct part *parts;            /* of the entry that comes next */
     size_t part_count;
 };
 
@@ -134,6 +135,8 @@ static const char *subject_of(struct fc_span document, struct fc_arena *arena)
  * locate. */
 static enum fc_err validate_document(void *ctx, const struct fc_validate_unit *unit)
 {
+    /* `outer` has the validator, options and outcome of the whole unit. This document gets a check
+     * of its own, because it has its own graph. */
     const struct rule_check *outer = ctx;
     struct fc_validate_data data = {.name = NULL};
     struct rule_check check = {
@@ -304,6 +307,8 @@ void fc_validate_unit_with_rules(struct fc_document_validator *validator,
         return;
     }
     const enum fc_err err = fc_validate_data_add(&data, reading, unit);
+    /* A parse error matters only for a catalogue. A file of documents is split and read again, and
+     * each document then reports its own errors. */
     if (err != FC_E_NOMEM && !is_for_import(&data, unit))
         fc_validate_record_error(outcome, fc_validate_inputs_split(&inputs, unit));
     else if (fc_validate_data_check(&data, err, outcome))

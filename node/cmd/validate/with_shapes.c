@@ -117,6 +117,8 @@ static void add_findings(const struct fc_validate_shapes *shapes, struct fc_vali
     fc_buf_finish(&class_name);
 }
 
+/* Merges the results of all slices' reports, sorts them by entry and line, and adds them to the
+ * outcome as findings. */
 static void report_results(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
                            const struct fc_shacl_report *reports, size_t report_count,
                            struct fc_validate_outcome *outcome)
@@ -161,8 +163,9 @@ static const char *local_name(const char *iri)
     return slash ? slash + 1 : iri;
 }
 
-/* Names a target class that differs from one of the data's only in its namespace, or else a sample
- * of the target classes. */
+/* Appends a hint on which classes the shapes target. `classes` has `found` of the data's classes.
+ * If one of them differs from a target class only in its namespace, the hint names that target.
+ * Otherwise it names a sample of the targets. */
 static void put_targets(struct fc_violation_phrase *phrase, const struct fc_shacl_shapes *shapes,
                         const struct fc_rdf *rdf, const fc_rdf_id *classes, size_t found)
 {
@@ -245,6 +248,8 @@ static enum fc_err prepare_graph(const struct fc_validate_shapes *shapes,
     return err;
 }
 
+/* Adds the findings and totals of `count` reports, one for each slice, to the outcome. Adds a
+ * notice if the validator hit a limit, or if no shape applied. */
 static void report_all(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
                        const struct fc_shacl_report *reports, size_t count,
                        struct fc_validate_outcome *outcome)
