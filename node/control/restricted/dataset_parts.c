@@ -184,14 +184,18 @@ static enum fc_err check_part_is_unused(const struct planner *planner,
                                (int)dataset->op.key.len, (const char *)dataset->op.key.data);
 }
 
+/* Handles a requested operation whose key is that of a part. It adds no operations to the plan. It
+ * only checks the operation against the part's dataset, so that the dataset does not lose a part
+ * that it needs, and a new part does not become public by accident. */
 static enum fc_err plan_single_part(const struct planner *planner)
 {
     const struct fc_rewrite_target *part = planner->target;
     const struct fc_group_rewrite *rewrite = planner->rewrite;
     const bool is_put = part->op->kind == FC_OP_PUT;
-    /* The requester can see no such part. A deletion then succeeds without effect, because the part
-     * may have been deleted with its dataset. That does not apply if the list of groups cannot be
-     * decrypted (`index_err`), since a restricted part may exist unseen. */
+    /* This is a deletion or a change of status, and the part either does not exist or is hidden
+     * from the requester. A deletion then succeeds without effect, because the part may have been
+     * deleted with its dataset. But if the list of groups cannot be decrypted (`index_err`), a
+     * restricted part may still exist, so the deletion is left to fail in offers.c. */
     if (!is_put && !part->is_public && !(part->is_restricted && may_read(planner))) {
         planner->plan->is_already_deleted =
             part->op->kind == FC_OP_DELETE && rewrite->owner.index_err == FC_OK;
@@ -403,6 +407,8 @@ static bool changes_audience(const struct planner *planner)
            entry_exists(planner->target) && !has_audience(planner->target, audience->group);
 }
 
+/* Step 2: plans the puts that give the parts their new audience. If that audience is a group and a
+ * document is too large to encrypt, the dataset is split again instead. */
 static enum fc_err plan_move(struct planner *planner)
 {
     const struct fc_part_plan *plan = planner->plan;
@@ -412,7 +418,9 @@ static enum fc_err plan_move(struct planner *planner)
     return err;
 }
 
-/* Plans the deletion or the new status of a part that is not put. */
+/* Step 3, for one part. The part is deleted if the dataset is deleted, or if the dataset's new
+ * document no longer refers to it. Otherwise, if the dataset's status changes, the part gets the
+ * new status. */
 static enum fc_err plan_other_part(struct planner *planner, struct fc_span key)
 {
     const struct fc_planned_op *entry = &planner->plan->entry;
@@ -448,6 +456,7 @@ static void fit_into_quota(const struct planner *planner)
         planner->plan->count = rewrite->ops_max - 1; /* leaves one for the dataset itself */
 }
 
+/* Runs steps 2 and 3 on the collected keys. */
 static enum fc_err plan_parts(struct planner *planner)
 {
     planner->part_key_count = fc_sort_unique(planner->part_keys, planner->part_key_count,
@@ -461,9 +470,10 @@ static enum fc_err plan_parts(struct planner *planner)
     return err;
 }
 
-/* Whether the operation itself will be refused, so that nothing may be revealed about the parts.
- * All that a requester who may not read can do to a restricted dataset is replace it within its
- * group. */
+/* Whether offers.c will refuse the operation because the requester may not read restricted offers.
+ * Such a requester may only replace a restricted dataset within its current group. Any other
+ * operation is not planned, because an error from planning could reveal something about the
+ * parts. */
 static bool lacks_right(const struct planner *planner)
 {
     const char *group = planner->rewrite->request->audience.group;

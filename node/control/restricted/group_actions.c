@@ -183,6 +183,8 @@ static enum fc_err delete_group(struct fc_group_rewrite *rewrite, const char *na
     return fc_rewrite_delete(rewrite, fc_span_str(id.text));
 }
 
+/* Publishes the reading key that the request names, unless it is the published one already. The
+ * key's secret half must be in the home. */
 static enum fc_err publish_reading_key(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;
