@@ -230,6 +230,8 @@ void fc_page_provider(struct fc_http_call *call)
     fc_page_begin(call, &page);
     fc_query_init(&query);
     set_query_languages(&query, &page);
+    /* Build a query with one clause (fc_query_choice), whose only term is "provider equals
+     * `id`". */
     bool is_valid = fc_http_query(call, "id", &id) && fc_query_choice(&query) == FC_OK &&
                     fc_query_term(&query, FC_QUERY_PROVIDER, FC_QUERY_EQUAL, id) == FC_OK;
     enum fc_err err = FC_E_ARG;

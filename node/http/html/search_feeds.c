@@ -281,6 +281,7 @@ static bool run_query(struct feed *feed)
         !fc_http_query_count(call, "limit", FC_QUERY_LIMIT_MAX, &feed->limit)) {
         return false;
     }
+    /* Reading the parameters also writes them, as a query string, to `feed->query`. */
     struct fc_search_filters filters = {.address = &feed->query};
     if (!fc_search_params_read(call, &query, &filters)) {
         fc_http_fail(call, 400, "QUERY", "%s", filters.fault);
