@@ -61,6 +61,7 @@ enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *ma
     return FC_OK;
 }
 
+/* Fetches the issuers that "count": those whose attestations the node accepts now. */
 enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issuers *out,
                                        struct fc_error *error)
 {

@@ -22,10 +22,12 @@ static bool has_signatures_of(const struct fc_record *copy, const struct fc_reco
     return true;
 }
 
-/* Whether replacing the file by `next` would lose something that is worth a backup in the record
- * `old`: an application, or governors' signatures on a record that is not yet in the ledger. The
- * search in `next` starts at `old_index` and wraps around, because signing a file does not reorder
- * its records. */
+/* Whether the record `old` needs a backup before its file is replaced by `next`. An application
+ * does if `next` has no application. A record that governors have signed does unless it is in the
+ * ledger, or is in `next` with all its signatures.
+ *
+ * `old_index` is the record's position in the old file. The search in `next` starts there and wraps
+ * around, because signing a file does not reorder its records. */
 static bool is_lost(const struct fc_record *old, size_t old_index, const struct fc_ledger *ledger,
                     const struct fc_record_file *next)
 {
@@ -58,6 +60,7 @@ static enum fc_err save_copy(const struct fc_cli *cli, const char *path, struct 
     return err;
 }
 
+/* Backs up the file at `path` if replacing its contents by `next` would lose signed records. */
 enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
                            const char *path, struct fc_span next)
 {
