@@ -23,11 +23,16 @@
 
 #define FC_GROUP_INDEX_NAME ".index"
 
+/* What has been decrypted so far for one participant. There are two kinds of key: the participant's
+ * reading key decrypts the index and the groups, and each group contains the group keys that
+ * decrypt its offers. Groups are decrypted only when they are needed. */
 struct fc_group_owner {
     struct fc_group_context context;
     struct fc_hash participant;
     bool has_index; /* the feed has a group index */
-    /* Why the index cannot be opened; FC_OK if it is open or there is none. */
+    /* Why the index cannot be opened. It is FC_OK if the index is open or the feed has none. If a
+     * feed has restricted offers but has lost its index, write_decision.c sets this to
+     * FC_E_MISSING. */
     enum fc_err index_err;
     struct fc_restricted_group index; /* the decrypted group index */
     bool index_is_stale;    /* the index was encrypted with a reading key that has been replaced */

@@ -256,6 +256,12 @@ static enum fc_err refresh_group(struct fc_group_rewrite *rewrite, const struct 
     return err;
 }
 
+/* Uses the space that is left in the delta to update groups that the request itself did not touch.
+ * Checking a group means decrypting it, so the checks are skipped if the cache shows that neither
+ * the feed nor the roster has changed since all groups were last found up to date.
+ *
+ * This also fills in `out->check` and `out->is_checked`, from which the cache is updated once the
+ * delta is stored. */
 enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
 {
     struct fc_group_owner *owner = &rewrite->owner;

@@ -215,7 +215,15 @@ static enum fc_err open_group(struct fc_group_rewrite *rewrite, const char *name
     return check_group(rewrite, name);
 }
 
-/* Rewrites one operation. `draft` is the group that the request names, or NULL. */
+/* Checks that the requester may make one operation, and adds the resulting operations to the delta.
+ * `draft` is the group that the request names, or NULL.
+ *
+ * A put is encrypted for `draft` if there is one. An edit that names no audience is encrypted for
+ * the offer's current group, if it has one. Any other put is public.
+ *
+ * A requester who may not read restricted offers can still replace one within its group. If that
+ * requester tries to edit or delete the offer, or to set its status, the offer is reported as
+ * missing. */
 static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewrite_target *target,
                                 struct fc_group_draft *draft)
 {
@@ -225,7 +233,9 @@ static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewr
      * (FC_AUDIENCE_UNCHANGED). Parts that an edit adds may be new. */
     const bool needs_entry = !is_put || (request->audience.otherwise == FC_AUDIENCE_UNCHANGED &&
                                          !target->follows_dataset);
-    /* Whoever may replace a dataset may also delete the parts that it no longer has. */
+    /* `may_read` says whether this operation may see an existing restricted offer. An owner's may.
+     * So may a deletion or change of status that was planned for a part, because whoever may
+     * replace a dataset may also delete the parts that it no longer has. */
     const bool may_read = request->asker >= FC_ASKER_OWNER || (target->follows_dataset && !is_put);
 
     /* A requester who may not read must not learn that a restricted offer exists. */
@@ -296,6 +306,8 @@ static enum fc_err change_with_parts(struct fc_group_rewrite *rewrite,
     if (err == FC_OK)
         err = fc_part_plan_make(rewrite, target, &plan);
     if (err == FC_OK && !plan.is_already_deleted) {
+        /* Planning may have changed the operation's status or document, so use the plan's
+         * version. */
         struct fc_rewrite_target planned = *target;
         planned.op = &plan.entry.op;
         planned.content = target->content ? &plan.entry.content : NULL;

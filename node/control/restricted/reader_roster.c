@@ -308,8 +308,9 @@ enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *pro
         enum fc_reader_state state;
         struct fc_key key;
         err = fc_roster_find(roster, provider, group, &member->participant, &state, &key);
-        /* A zero key means no access. If the old key was not zero, it loses its access, so the
-         * group has shrunk. `grew` is ignored in that case. */
+        /* The member's key has changed. A zero key means no access. A change from zero only adds a
+         * reader. Any other change takes access away from the old key, so it counts as shrinking,
+         * which takes precedence over `grew` below. */
         if (!fc_key_eq(&key, &member->reading_key)) {
             grew = true;
             shrank = shrank || !fc_key_is_zero(&member->reading_key);
