@@ -4,8 +4,12 @@
 
 #include "store/util/append.h"
 
-/* For each violation code: the messages "violation.<problem>" and "remedy.<fix>", and the
- * comparison sign that goes before the limit. A NULL `problem` selects a generic message. */
+/* Selects two messages for each violation code. "violation.<problem>" says what is wrong; a NULL
+ * `problem` selects a generic text. "remedy.<fix>" says what to do, and `comparison` goes before
+ * the limit in that message.
+ *
+ * For example, "min_count" with the limit 2 gives "There are too few values." and "Number of values
+ * required: ≥ 2." */
 static const struct remedy {
     const char *code, *problem, *fix, *comparison;
 } remedies[] = {
