@@ -57,6 +57,8 @@ static void add_unattended(void *ctx, const struct fc_unattended_groups *groups)
 
 enum fc_err fc_conditions_check_groups(const struct fc_condition_check *check)
 {
+    /* The context needs a buffer for error messages, which nothing reads here. The NULL means that
+     * no cache of up-to-date groups is used. */
     struct fc_error unused = {0};
     const struct fc_group_context context = {check->replica, check->home, NULL,
                                              check->now_ms,  unused.text, sizeof unused.text};

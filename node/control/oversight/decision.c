@@ -118,7 +118,8 @@ static const struct fc_held *find_charter(const struct fc_ledger *ledger,
     return held && held->record.type == FC_RECORD_CHARTER ? held : NULL;
 }
 
-/* Whether the charter follows the one in force, but waits for a pin or for its carry list. */
+/* Whether `charter` descends from the one in force. Such a charter has not joined the chain yet,
+ * because it waits for a pin or for its carry list. */
 static bool is_ahead_of_chain(const struct fc_ledger *ledger, const struct fc_held *charter)
 {
     const struct fc_held *current = fc_ledger_charter(ledger, NULL), *ancestor = charter;
@@ -278,6 +279,8 @@ static enum fc_decision_status certificate_status(const struct fc_ledger *ledger
         (certificate->g == current->g && certificate->r > current->r))
         return FC_DECISION_STATUS_NO_EFFECT;
 
+    /* Unless the member is removed, up to two certificates are in force: the current one and, if
+     * that is a recovery, the governors' certificate that it extends (`was_recovered`). */
     const bool removed =
         member.revocation && member.revocation->revocation.mode == FC_REVOKE_REMOVE;
     const bool was_recovered =
