@@ -35,6 +35,7 @@ static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const 
     const struct fc_publish_request *request = rewrite->request;
     const enum fc_restricted_kind kind = fc_restricted_kind(op->key);
     const bool deletes = op->kind == FC_OP_DELETE;
+    /* A put with FC_AUDIENCE_UNCHANGED is an edit of an existing entry. */
     const bool creates =
         op->kind == FC_OP_PUT && request->audience.otherwise != FC_AUDIENCE_UNCHANGED;
 
@@ -114,6 +115,8 @@ static enum fc_err detect_lost_index(struct fc_group_rewrite *rewrite)
     struct fc_group_owner *owner = &rewrite->owner;
     const struct fc_audience *audience = &rewrite->request->audience;
     struct fc_encrypted_batch *out = rewrite->out;
+    /* Skip the scan if the cache says that this version of the feed has no restricted offers, or if
+     * the request neither names a group nor could make an offer public by default. */
     out->check = fc_group_check_unrestricted(owner->context.replica, &owner->participant);
     out->is_checked = fc_group_checks_has(owner->context.checks, &out->check);
     const bool needs_index = audience->group || (rewrite->has_puts && !audience->is_public);
@@ -123,8 +126,11 @@ static enum fc_err detect_lost_index(struct fc_group_rewrite *rewrite)
     enum fc_err err = fc_replica_entries_all(owner->context.replica, &owner->participant, NULL,
                                              stop_at_offer, NULL);
     out->is_checked = err == FC_OK;
-    /* An `index_err` without `has_index` marks the index as lost. FC_E_MISSING from the scan itself
-     * only means that there is no feed yet. */
+    /* The scan has three normal results:
+     * - FC_OK: the feed has no restricted offers.
+     * - FC_E_MISSING: there is no feed yet.
+     * - FC_E_KNOWN: the feed has a restricted offer, so the index is lost. That is recorded in
+     *   `index_err`, and later steps refuse the operations that need the index. */
     owner->index_err = err == FC_E_KNOWN ? FC_E_MISSING : FC_OK;
     return err == FC_E_KNOWN || err == FC_E_MISSING ? FC_OK : err;
 }

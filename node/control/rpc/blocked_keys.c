@@ -19,6 +19,8 @@ struct listing {
     struct fc_span name;      /* of the current participant */
 };
 
+/* Appends [participant, key hash, record hash, participant's name, key, reason, serial, is lifted].
+ * `ruling->held` is the takedown record that carries the rule. */
 static void put_block(struct listing *listing, const struct fc_ruling *ruling, struct fc_span key)
 {
     struct fc_buf *out = &listing->page.items;
@@ -91,6 +93,8 @@ static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *on
     return err;
 }
 
+/* Handles BLOCKS, whose arguments are [participant or nil, hosted, number of blocks to skip]. With
+ * `hosted`, it lists only the blocks of participants whose feed keys are on this node. */
 enum fc_err fc_service_blocks(struct fc_call *call)
 {
     struct listing listing = {.replica = call->replica, .page = {.call = call, .max = UINT16_MAX}};
@@ -105,6 +109,8 @@ enum fc_err fc_service_blocks(struct fc_call *call)
     return fc_page_end(&listing.page, err);
 }
 
+/* Counts the blocked entries of the participants whose feed keys are in `home`. Returns 0 on
+ * failure. */
 uint64_t fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home)
 {
     struct listing listing = {.replica = replica};

@@ -43,6 +43,7 @@ bool fc_health_is_in_sync(const struct fc_service *service)
            !fc_restored_pending(service->home);
 }
 
+/* Appends the hash of the rules, followed by the number of entries that have each verdict. */
 static enum fc_err put_verdicts(struct fc_call *call)
 {
     struct fc_verdict_counts counts;
@@ -62,6 +63,8 @@ static void get_verdicts(struct fc_unpack *in, struct fc_verdict_counts *counts)
         counts->entries[i] = fc_unpack_uint(in, UINT64_MAX);
 }
 
+/* The response is [membership, expects peers, restored, lapsed, refusing members, left, verdicts,
+ * the response to STATUS]. See struct fc_health for their meanings. */
 enum fc_err fc_service_basic_health(struct fc_call *call)
 {
     struct fc_health health = fc_health_of(call->service);
@@ -83,6 +86,7 @@ enum fc_err fc_service_basic_health(struct fc_call *call)
     return fc_service_status(call);
 }
 
+/* The response is [peers in sync, feeds that wait for disk space, the response to BASIC_HEALTH]. */
 enum fc_err fc_service_health(struct fc_call *call)
 {
     const struct fc_core_status core = core_status(call->service);
