@@ -276,6 +276,8 @@ static void write_proof(struct fc_mcp_run *run, const struct entry_ref *entry, s
     fc_buf_finish(&text);
 }
 
+/* Fetches the entry's metadata first, to learn whether the entry exists. Then fetches either the
+ * proof of that entry, or the proof that the feed has no such key. */
 static void get_proof(struct fc_mcp_run *run)
 {
     char path[FC_API_ENTRY_PATH_BYTES];
