@@ -66,7 +66,8 @@ static enum fc_err match_candidates(struct subscription *subscription)
 
     struct fc_query query = subscription->query;
     struct fc_query_result *result = NULL;
-    /* Add the clause "and the key is one of the candidates'". */
+    /* Add the clause "and the key is one of the candidates' keys". `false` means that the clause is
+     * not negated. */
     enum fc_err err = fc_query_clause(&query, false);
     for (uint32_t i = 0; i < subscription->count && err == FC_OK; i++) {
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL,
@@ -133,10 +134,12 @@ static bool awaits_assembly(const struct subscription *subscription, const struc
            pending;
 }
 
-/* Whether it is too early to test the entry. A missing document may never arrive, so it is awaited
- * only while the entry is recent. The same goes for the verdict of an entry that may never be
- * validated. Assembly and all other verdicts are awaited however long a large import delays
- * them. */
+/* Whether it is too early to test the entry. Waiting holds up all later entries, so only what is
+ * certain to come is awaited without a time limit:
+ * - A missing document may never arrive, so it is awaited for at most CONTENT_WAIT_MS.
+ * - Assembly is awaited however long a large import delays it.
+ * - A verdict is awaited for CONTENT_WAIT_MS, and longer only if the entry is certain to be
+ *   validated. */
 static bool must_wait(const struct subscription *subscription, const struct fc_news *arrival)
 {
     const bool recent = arrival->accepted_ms + CONTENT_WAIT_MS > subscription->call->now_ms;
@@ -221,6 +224,9 @@ static enum fc_err examine_arrivals(struct subscription *subscription)
     return err == FC_E_CLOSED ? FC_OK : err;
 }
 
+/* Reads the arguments [query, epoch, index, version, key hash, changes]. The middle four are the
+ * client's position in the arrival log. The optional last one is its position in the list of
+ * changed offers. */
 static enum fc_err read_request(struct subscription *subscription, uint64_t *epoch)
 {
     struct fc_call *call = subscription->call;
@@ -255,6 +261,9 @@ static enum fc_err read_request(struct subscription *subscription, uint64_t *epo
     return err;
 }
 
+/* Handles NEWS. The response is [epoch, index, version, key hash, more, matches], where the first
+ * four are the new position. If the client sent a position in the list of changed offers, the new
+ * one is appended. */
 enum fc_err fc_service_news(struct fc_call *call)
 {
     struct subscription subscription = {.call = call};

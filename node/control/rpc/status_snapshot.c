@@ -79,6 +79,8 @@ void fc_snapshots_destroy(struct fc_snapshots *snapshots)
     free(snapshots);
 }
 
+/* Publishes a new snapshot for other threads. The snapshot is built in `next` without the mutex, so
+ * readers wait only for the swap. */
 void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service *service,
                         uint64_t now_us)
 {
