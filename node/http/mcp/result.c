@@ -172,7 +172,9 @@ static const struct fc_json_value *name_of(const struct fc_json_value *item)
     return item;
 }
 
-/* Copies up to MCP_LIST_MAX items. Of translated texts it keeps one language, as plain strings. */
+/* Copies up to MCP_LIST_MAX items. A translated text is an item such as {"text": "Wasser",
+ * "language": "de"}. Only the texts in one chosen language, and those without a language, are kept.
+ * They become plain strings. */
 static void copy_list(struct target to, const struct fc_json_value *list)
 {
     const char *chosen = choose_language(to.result, list);

@@ -33,7 +33,8 @@ struct fc_mcp_field {
 struct fc_mcp_result {
     struct fc_json *json; /* an open object, owned by the result */
     const char *origin;   /* the scheme and host that links begin with */
-    /* which translation to keep, in order of preference; each may be NULL */
+    /* The languages in which to keep a translated text. languages[0] is the one that the client
+     * asked for, and languages[1], the fallback, is the document's own. Each may be NULL. */
     const char *languages[2];
     struct fc_buf truncations; /* the notes for "truncated", each followed by a NUL */
 };
