@@ -40,6 +40,8 @@ static enum fc_err put_json(struct fc_call *call, enum fc_err err, struct fc_buf
     return err;
 }
 
+/* Handles VERDICT, which explains one entry's verdict as JSON. The handlers in this file pass
+ * `false` for `wait`, so they fail with FC_E_AGAIN while the rules are being loaded. */
 enum fc_err fc_service_verdict(struct fc_call *call)
 {
     struct fc_buf text = {0};

@@ -1,9 +1,12 @@
 #include "node/control/rpc/write_request.h"
 
-/* The options are one number: three flags in bits 0 to 2, and the requester's rights (enum
- * fc_asker) in bits 3 and 4. The rights are XORed with FC_ASKER_OWNER. That makes the number 0 for
- * an operator's ordinary request, as in earlier releases, so that a new command still works with a
- * node that has not been restarted. UNCHANGED and NOT_STATED encode `audience.otherwise`. */
+/* The options are packed into one number:
+ * - Bit 0 is `puts_set_status`.
+ * - Bits 1 and 2 encode `audience.otherwise`. If neither is set, it is FC_AUDIENCE_PUBLIC_IF_NEW.
+ * - Bits 3 and 4 hold the requester's rights (enum fc_asker), XORed with FC_ASKER_OWNER.
+ *
+ * The XOR makes the number 0 for an operator's ordinary request, as in earlier releases. A new
+ * command therefore still works with a node that has not been restarted. */
 enum { SETS_STATUS = 1, UNCHANGED = 2, NOT_STATED = 4, ASKER_SHIFT = 3, OPTIONS_MAX = 31 };
 
 static unsigned options_of(const struct fc_write *write)

@@ -55,6 +55,9 @@ static enum fc_err put_offer(struct fc_group_owner *owner, const struct fc_entry
     return FC_OK;
 }
 
+/* The state of an OWN_OFFERS or OWN_EXPORT request. The page is the response that is being built.
+ * It is filled from batches: a batch is a run of encrypted entries that are first collected from
+ * the feed, and then decrypted one by one. */
 struct listing {
     struct fc_page page;
     struct fc_group_owner owner;
@@ -356,6 +359,7 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
     return err;
 }
 
+/* Handles GROUP, which lists the members of one group and says whether each can read. */
 enum fc_err fc_service_group(struct fc_call *call)
 {
     struct fc_group_owner owner;

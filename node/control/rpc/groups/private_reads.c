@@ -73,6 +73,8 @@ static enum fc_err keep_lowest(void *ctx, const struct fc_entry *entry)
     return FC_E_AGAIN;
 }
 
+/* Finds the entry with the lowest key hash after `after` in any source, and leaves it in
+ * `next->packed`. If `after` is NULL, the search starts at the beginning. */
 static enum fc_err find_next(struct next_entry *next, const struct fc_hash *after)
 {
     fc_buf_clear(&next->packed);
@@ -244,15 +246,17 @@ static void explain_error(struct fc_call *call, enum fc_err err)
         fc_call_say(call, "cannot update the reader's folder in views/");
 }
 
-/* Whether this call may use the views. Using them updates them, which only the thread that writes
- * the replica may do, and only between its transactions. That thread is recognised by its replica:
- * only the read-only replicas of other threads have a commit number other than 0. */
+/* Whether this call may use the views. Using a view also updates it, so the call must run on the
+ * thread that writes the replica, and outside a write transaction. A commit number of 0 identifies
+ * that thread, because only the read-only replicas of other threads have such a number. */
 static bool may_use_views(const struct fc_call *call)
 {
     return call->service->private_views && fc_replica_commit_number(call->replica) == 0 &&
            !fc_replica_writing(call->replica);
 }
 
+/* Handles AS_READER, whose arguments are [participant, the wrapped verb, that verb's packed
+ * arguments]. */
 enum fc_err fc_service_as_reader(struct fc_call *call)
 {
     struct fc_private_views *views = call->service->private_views;

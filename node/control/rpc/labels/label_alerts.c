@@ -109,9 +109,12 @@ static bool ends_earlier(uint64_t a_ms, uint64_t b_ms)
     return a_ms != 0 && (b_ms == 0 || a_ms < b_ms);
 }
 
-/* Counts a finding in the alert that it belongs to. Each alert names the offer that ends first; if
- * that is now this finding's, returns the alert so that the caller sets its key. Otherwise returns
- * NULL. */
+/* Adds a finding to its alert, and creates the alert if necessary. If there is no space for another
+ * alert, the finding is only counted in `omitted`.
+ *
+ * An alert names one offer: the one whose attestation ends first. If the finding's offer now takes
+ * that place, this returns the alert, and the caller must copy the offer's key into it. Otherwise
+ * it returns NULL. */
 static struct fc_label_alert *add_finding(struct fc_label_alerts *alerts,
                                           const struct finding *finding)
 {
