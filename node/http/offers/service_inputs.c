@@ -95,7 +95,9 @@ static void rules_json(struct fc_json *json)
     }
 }
 
-/* The properties that get a special control. */
+/* The properties that get a special control. For example, the row for gx:legalAddress shows a list
+ * of countries instead of a nested form for an address. The chosen code becomes the gx:countryCode
+ * of a nested node. */
 static const struct input {
     const char *predicate, *list;          /* the property, and the name of its list of choices */
     void (*choices)(struct fc_json *json); /* writes the choices; NULL if there are none */
