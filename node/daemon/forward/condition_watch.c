@@ -28,11 +28,16 @@ struct fc_condition_watch {
     /* The members below belong to the background thread while the call runs. */
     struct fc_reader *reader;
     char *webhook; /* or NULL */
+    /* When the watch was created, by the wall clock and by the monotonic clock, and when the next
+     * check is due. */
     uint64_t started_ms, started_us, next_us;
-    /* For each condition, the history has `due_count`, the number of cases to announce (0 until the
-     * condition has lasted long enough), and `sent_count`, the number that the webhook last
-     * received. So a condition with a `sent_count` but no `due_count` is to be announced as
-     * resolved. `saved` is the copy on disk. */
+    /* `history` has a record for each condition, and `saved` is the copy that is on disk. Two
+     * counts in a record decide what is announced:
+     * - `due_count` is the number of cases to announce. It is 0 until the condition has lasted long
+     *   enough.
+     * - `sent_count` is the number of cases that the webhook last received.
+     *
+     * A condition with a `sent_count` but no `due_count` is announced as resolved. */
     struct fc_condition_history history, saved;
     bool is_logged[FC_CONDITION_COUNT]; /* the log has announced the condition, but not its end */
     struct fc_hash federation;
@@ -237,9 +242,10 @@ static void run_check(void *ctx)
         fc_conditions_add(&conditions, FC_CONDITION_STORE_FAILING, "cannot read it: %s",
                           fc_err_text(err));
     if (err != FC_E_AGAIN) {
-        /* A condition that began before `kept_before_ms` stays active even if this check did not
-         * find it. After a failed check that applies to all. Just after a start it applies to those
-         * of the previous run, which the node may not have detected again yet. */
+        /* Normally a condition ends when a check no longer finds it. But one that began before
+         * `kept_before_ms` stays active. A failed check proves nothing, so it keeps all conditions.
+         * A check just after a start keeps the previous run's conditions, because the node may not
+         * have detected them again yet. */
         uint64_t kept_before_ms = 0;
         if (err != FC_OK)
             kept_before_ms = UINT64_MAX;

@@ -67,6 +67,8 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
     struct fc_error error = {0};
     unsigned status = 0;
     struct fc_fetch_head head;
+    /* With `secret_header`, the value of `authorization` is sent in that header instead. Here it
+     * carries the applicant's contact details. */
     const struct fc_fetch_request post = {.url = request->url,
                                           .authorization = (const char *)request->contact.data,
                                           .secret_header = FC_CONTACT_HEADER,

@@ -57,6 +57,8 @@ void fc_forwarder_destroy(struct fc_forwarder *forwarder)
     free(forwarder);
 }
 
+/* Submits a record as a command would. Returns the error code in the response, or the error that
+ * prevented a response. */
 static enum fc_err submit_record(const struct fc_forwarder_setup *setup, struct fc_span record)
 {
     struct fc_buf arguments = {0}, request = {0}, response = {0};

@@ -185,12 +185,12 @@ static enum fc_err stop_at_offer(void *ctx, const struct fc_attested_item *scann
     return scanned->is_offer ? FC_E_AGAIN : FC_OK;
 }
 
-/* Writes the response [may have labels, losses], where the losses are the labels that the changes
- * in `forecast` would invalidate.
- *
- * A request without changes only asks whether the participant has any attested offer. The scan
- * starts after the participant itself and pauses at the first offer, so an unfinished scan means
- * yes. With changes, the scan is not run, so the answer is always yes. */
+/* Writes the response [may have labels, losses]. The request has two uses:
+ * - With changes in `forecast`, it asks which labels those changes would invalidate. The first
+ *   element is then always true, because the scan is not run and `scan.count` stays 1.
+ * - Without changes, it asks whether the participant has any attested offer. The scan starts at
+ *   position 1, after the participant itself, and pauses at the first offer. So `scan.count` drops
+ *   to 0 only if there is none. */
 static enum fc_err put_losses(struct fc_call *call, struct fc_label_forecast forecast)
 {
     struct fc_label_losses losses = {0};
