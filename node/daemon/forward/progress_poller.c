@@ -23,7 +23,9 @@ struct fc_progress_poller {
     const struct fc_log *log;
     struct fc_background_call call;
     atomic_bool stop;
-    struct fc_hash queues; /* fingerprint of the pending work, last changed at `changed_us` */
+    /* A fingerprint of the pending work. */
+    struct fc_hash queues;
+    /* When `queues` last changed, and when the next round is due. */
     uint64_t changed_us, due_us;
     /* While `ledger` is set, the rest belongs to the background thread. */
     struct fc_ledger *ledger;
@@ -123,6 +125,9 @@ static enum fc_err poll_all_nodes(struct fc_progress_poller *poller, struct fc_s
     return err;
 }
 
+/* Runs one round on the background thread. It first updates the hosted applicants' applications,
+ * and then asks the governors' nodes. A failure of the first step (`hosting_err`) does not prevent
+ * the second, but is the one that is logged if both fail. */
 static void run_round(void *ctx)
 {
     struct fc_progress_poller *poller = ctx;

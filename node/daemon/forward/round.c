@@ -102,10 +102,12 @@ static enum fc_err sync_destinations(struct fc_forward_round *round)
     return remove_unused_state(round);
 }
 
-/* Whether the finished record at `index` has reached every destination that needs it, and the
- * following records that were stored at the same time have too. This keeps a charter in the outbox
- * until its carry list, the record of the earlier decisions that stay in force, has been
- * delivered. */
+/* Whether the finished record at `index` may leave the outbox. Every destination that needs the
+ * record must have received it. The same must hold for the finished records that follow it in
+ * `work` and were stored at the same time.
+ *
+ * The second condition keeps a charter in the outbox until its carry list has been delivered too.
+ * That list names the earlier decisions that stay in force. */
 static bool is_delivered(const struct fc_forward_round *round, const struct fc_work *work,
                          size_t index)
 {
@@ -227,6 +229,9 @@ static enum fc_err update_summary(struct fc_forward_round *round, const struct f
     return fc_pending_summary_write(round->source.home, &next);
 }
 
+/* For each destination, records the results of its last delivery and starts the next. Then
+ * concludes the items that are done, and updates the summary. An error does not stop the remaining
+ * steps, and the first error is returned. */
 static enum fc_err forward_work(struct fc_forward_round *round, const struct fc_work *work,
                                 uint64_t now_ms)
 {

@@ -227,12 +227,12 @@ bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span reque
     if (!free_slot)
         return false;
 
-    /* Flush the store, and then reserve map space. The reservation is skipped if another job is
-     * running, because the map cannot grow then.
-     *
-     * A failed flush is ignored, except for a COPY request without arguments. That one comes from
-     * release 0.3 or earlier, which takes only the store's pages and would miss the unflushed
-     * writes. */
+    /* Flush the store's deferred commits to its data file. There are three outcomes:
+     * - The flush succeeds and no other job is running: reserve map space.
+     * - The flush succeeds but another job is running: the map cannot grow, so reserve nothing.
+     * - The flush fails: start the job anyway, unless it is a COPY without arguments. Such a
+     *   request comes from release 0.3 or earlier, which takes only the store's pages and would
+     *   miss the unflushed writes. */
     enum fc_err err = fc_kv_lmdb_flush(fc_replica_kv(jobs->service.replica));
     if (err == FC_OK && !fc_background_job_busy(jobs))
         err = reserve_map_space(jobs);

@@ -9,6 +9,8 @@
 #include "node/os/clock.h"
 #include "store/util/list.h"
 
+/* Stamps an event with the current time and passes it to the core. The effects collect in
+ * `d->effects` until fc_daemon_carry_out executes them. */
 enum fc_err fc_daemon_step(struct fc_daemon *d, struct fc_event *event)
 {
     event->now_us = fc_clock_mono_us();

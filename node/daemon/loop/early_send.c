@@ -89,7 +89,9 @@ enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struc
     return err;
 }
 
-/* Starts a new epoch if an early send was never committed. */
+/* Recovers from an early send whose commit failed (`led` is still set), by starting a new epoch.
+ * This must succeed before anything else is stored, or the next arrival would reuse a number that
+ * peers have seen. On failure `led` stays set, so the next call tries again. */
 enum fc_err fc_early_send_settle(struct fc_daemon *d)
 {
     if (!d->led)

@@ -126,6 +126,8 @@ static void warn_of_unapplied(const struct fc_daemon *d, const struct fc_config 
                    "fedcat.yaml: changes to log.level need a restart without --log-level");
 }
 
+/* Puts `next` into service, and starts the grace period of the current front end. A front end
+ * without a server is closed at once. */
 static void replace_front(struct fc_daemon *d, const struct fc_front *next)
 {
     d->leaving = d->front;
@@ -136,6 +138,7 @@ static void replace_front(struct fc_daemon *d, const struct fc_front *next)
     fc_tls_watch_reset(&d->tls_watch);
 }
 
+/* Replaces the front end without changing the configuration, so that new TLS files take effect. */
 enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *error)
 {
     struct fc_front next;
@@ -198,8 +201,10 @@ static enum fc_err begin_reload(struct fc_daemon *d, struct fc_error *error)
     return err;
 }
 
-/* Reloads the configuration. The thesauri load in the background, so the loop calls this again
- * while `d->next_config` is set. */
+/* Reloads the configuration in two phases, because the search thesauri load in the background. The
+ * first call reads the file into `d->next_config` and starts loading them. The event loop calls
+ * this again while `d->next_config` is set. Once the thesauri are loaded, the new configuration is
+ * applied. After an error, the previous one stays in use. */
 void fc_daemon_reread(struct fc_daemon *d)
 {
     struct fc_front next = {0};
