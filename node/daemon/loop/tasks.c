@@ -29,12 +29,13 @@ enum {
     RETRY_US = 30 * 1000 * 1000, /* pause of a task that failed */
 };
 
-/* Schedules a purge for when arrivals have stopped. Arrivals leave index rows that searches must
- * read one by one until they are merged. Commits merge them once there are many, and the purge
- * merges the rest.
+/* Schedules the purge, which tidies the search index, for when arrivals have stopped. Each new
+ * entry leaves pending rows in the index, and searches must read those one by one until they are
+ * merged. A commit merges them only once there are many, so the purge merges the rest.
  *
- * This sets `untidy` (a purge is pending), `tidy_us` (when it is due) and `news_us` (the time of
- * the last arrival). */
+ * Each new arrival sets the time again. In the daemon, `untidy` says that a purge is pending and
+ * `tidy_us` when it is due. `tidy_arrivals` and `news_us` are the number and the time of the last
+ * arrival. */
 static void schedule_purge(struct fc_daemon *d)
 {
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
@@ -363,8 +364,9 @@ static const struct task {
     enum fc_err (*run)(struct fc_daemon *d, uint64_t now_us);
     uint64_t (*due_us)(const struct fc_daemon *d); /* when to wake the loop for it; or NULL */
     bool writes;                                   /* it waits while the store refuses writes */
-    /* If set, an error is logged once with this text and pauses only this task. Otherwise it is
-     * the store's, and all writing backs off. */
+    /* The message to log when the task fails. A task that has one is paused for RETRY_US after an
+     * error, and the others go on. If this is NULL, an error counts as a failure of the store, and
+     * all writing backs off. */
     const char *failure;
 } tasks[] = {
     {find_peers},

@@ -14,8 +14,10 @@ enum { BATCH = 256, ID_CHARS = 64 };
 struct counter {
     struct fc_hash participant;
     uint64_t sequence;
-    /* Bit n is set if someone subscribes to the participant's id followed by the first n bytes of
-     * "/heartbeat". */
+    /* The subscriptions that match this participant's heartbeats. Several topic prefixes can match,
+     * and each is cancelled separately, so each has a bit. Bit n stands for the participant's id
+     * followed by the first n bytes of "/heartbeat": bit 0 for "ID", bit 1 for "ID/", and bit 10
+     * for "ID/heartbeat". */
     uint32_t prefixes;
 };
 
@@ -25,6 +27,8 @@ struct change {
     const char *reason;          /* of a deletion */
 };
 
+/* The stream keeps two positions. `sent_us` is its own position in the changelog, from which it
+ * reads the next batch. `cursor` is for subscribers, who use it to catch up over HTTP. */
 struct fc_change_stream {
     /* A random id, by which subscribers notice that the numbering has restarted. */
     uint8_t id[8];

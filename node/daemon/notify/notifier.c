@@ -29,7 +29,8 @@ struct fc_notifier {
     const struct fc_home *home;
     struct fc_readers *readers;
     const struct fc_log *log;
-    const char *refusal; /* the reason for pausing that was last logged */
+    /* Why the node's privacy forbids notifications, as last logged, or NULL. */
+    const char *refusal;
     bool start_failed;
     struct fc_thread thread;
     pthread_mutex_t mutex; /* guards changes of the members below */
