@@ -157,10 +157,13 @@ static const char *graph_url(struct fc_sparql_endpoint *endpoint, const char *na
     return (const char *)endpoint->url.data;
 }
 
-/* Appends N-Triples to an update. SPARQL may expand code point escapes before it parses (SPARQL 1.1
- * Query, 19.2). If a literal has an escaped backslash followed by "u" or "U", the store would
- * mistake the second backslash and that letter for such an escape. So the letter is itself written
- * as a code point escape, which is right whenever the store expands it. */
+/* Appends N-Triples to a SPARQL update, and protects literals from being unescaped twice.
+ *
+ * A store may expand code point escapes (a backslash, "u" or "U", and hex digits) before it parses
+ * the update (SPARQL 1.1 Query, 19.2). In a literal such as "C:\\users", it would mistake the
+ * second backslash and the "u" for the start of one. So a "u" or "U" after an escaped backslash is
+ * itself written as a code point escape. That gives the right text whether the store expands
+ * escapes before or during parsing. */
 static void append_escaped_triples(struct fc_buf *out, struct fc_span triples)
 {
     size_t from = 0;

@@ -102,8 +102,8 @@ static enum fc_err list_entry(void *ctx, const struct fc_entry *entry)
     return fc_buf_check(listing->items);
 }
 
-static enum fc_err list_feed(void *ctx, const struct fc_feed *feed)
 /* Lists one feed's entries in the shard. A feed is ordered by key hash, so they are adjacent. */
+static enum fc_err list_feed(void *ctx, const struct fc_feed *feed)
 {
     struct listing *listing = ctx;
     struct fc_hash before; /* the last hash of the previous shard */

@@ -112,6 +112,8 @@ static size_t merge_items(struct fc_span wanted, struct fc_span stored, struct r
     const size_t size = sizeof(struct fc_sparql_item);
     size_t count = 0, wanted_at = 0, stored_at = 0;
     while (wanted_at < wanted.len || stored_at < stored.len) {
+        /* Negative: the next graph is wanted but not stored. Positive: it is stored but not wanted.
+         * Zero: it is in both lists, and is current if the stamps match too. */
         int order;
         if (wanted_at == wanted.len)
             order = 1;
@@ -209,6 +211,8 @@ static enum fc_err add_to_batch(struct fc_sparql_shard_job *job, struct batch *b
     return err;
 }
 
+/* Runs the three steps that the top of this file describes. The two manifests differ because
+ * sending a graph marks its row as current, and only current rows are written with their stamps. */
 static enum fc_err send_changes(struct fc_sparql_shard_job *job, struct row *rows, size_t count)
 {
     struct batch *batch = calloc(1, sizeof *batch);
