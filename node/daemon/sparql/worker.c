@@ -45,14 +45,17 @@ struct worker {
     char prefix[FC_CONFIG_GRAPH_PREFIX_BYTES + 1];
     struct shard shards[FC_SPARQL_SHARDS];
     unsigned current; /* the shard being processed */
-    /* Written to the store after each slice of changes. Any other value there means that the store
-     * was emptied or restored, or has another writer. Empty: none was written yet. */
+    /* The position: a unique text, "position=TIME.COUNT.", that is written to the store after each
+     * slice with changes. If the store returns any other value, it was emptied or restored, or has
+     * another writer. This is empty before the first write and after a failure. */
     char position[64];
     uint64_t positions; /* how many were written */
     /* One digit per shard, stored with the position. '1' means that the store may hold graphs of
      * that shard. A shard with '0' is known to be empty there, without a request. */
     char used_shards[FC_SPARQL_SHARDS + 1];
-    bool position_checked, graphs_changed; /* in this slice */
+    /* Whether the current slice has checked the store's position, and whether it may have changed
+     * any graph there. */
+    bool position_checked, graphs_changed;
     /* Why the node's privacy forbids sending any entries, or NULL if they may be sent. */
     const char *withhold_reason;
     /* Entries are withheld only because the node has not learnt yet whether the federation is
@@ -90,6 +93,7 @@ static void queue_all(struct worker *worker)
         worker->shards[i].queued = true;
 }
 
+/* Forgets what the store holds, so that every shard is compared with it again. */
 static void forget_store(struct worker *worker)
 {
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++)
@@ -181,8 +185,8 @@ struct hinting {
     uint64_t index, heads;
 };
 
-/* Hints the shards that one delta touches. Stops the history with FC_E_AGAIN after the last
- * head. */
+/* Hints the shards that one delta touches. Returns FC_E_AGAIN to stop the walk through the feed's
+ * history once `hinting->heads` deltas have been read. */
 static enum fc_err hint_ops(void *ctx, struct fc_span head, struct fc_span packed)
 {
     struct hinting *hinting = ctx;
@@ -310,6 +314,8 @@ static enum fc_err check_position(struct worker *worker)
 
 /* -- one shard --------------------------------------------------------------------------------- */
 
+/* Renders one graph from a fresh snapshot. If the node has become private since the shard was
+ * listed, the graph is left empty and marked as provisional, so that it is looked at again. */
 static enum fc_err render(void *ctx, const struct fc_sparql_item *item,
                           struct fc_sparql_rendered *out)
 {
@@ -377,7 +383,10 @@ static enum fc_err reconcile(struct worker *worker, struct fc_span wanted)
     return err;
 }
 
-/* Reconciles the current shard. One that is not yet marked as used in the store is marked first. */
+/* Brings the store's copy of the current shard in line with `wanted`. A shard that is unused in the
+ * store and has nothing to send is skipped. Any other unused shard is marked as used in the store
+ * before its first graph is written, so that a '0' in `used_shards` can be trusted even after a
+ * crash. */
 static enum fc_err sync_shard(struct worker *worker, struct fc_span wanted)
 {
     const struct shard *shard = &worker->shards[worker->current];
@@ -454,7 +463,8 @@ static void retry_unfinished(struct worker *worker)
     }
 }
 
-/* Sets `*more` if the slice's time ran out. */
+/* Works for about SLICE_MS: finds the shards that may have changed, and checks them one by one.
+ * Sets `*more` if the time ran out. */
 static enum fc_err run_slice(struct worker *worker, bool *more)
 {
     const struct fc_sparql_setup *setup = worker->setup;
@@ -532,6 +542,8 @@ static void save_status(struct worker *worker)
         queued = queued || shard->queued;
         status->graphs += shard->graphs;
         status->refused += shard->refused;
+        /* A shard is done if it has been compared with the store and no change is hinted. An
+         * unfinished shard counts too, although a retry clears its digest. */
         if (!shard->hinted && (shard->unfinished || !fc_hash_is_zero(&shard->digest)))
             shards_done++;
     }
