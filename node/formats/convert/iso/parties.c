@@ -97,6 +97,8 @@ static void add_contact(struct fc_xml_map *map, struct fc_xml_subject *subject,
     fc_xml_map(map, &node, party, contact);
 }
 
+/* Adds each party under the property for its role, and chooses the one publisher that DCAT-AP
+ * allows. If no party is a point of contact, the first party with an email address stands in. */
 void fc_iso_map_parties(struct fc_xml_map *map, struct fc_xml_subject *subject,
                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {

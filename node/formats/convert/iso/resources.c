@@ -163,6 +163,9 @@ static const char *detect_service(struct fc_xml_map *map, const char *protocol, 
     return service;
 }
 
+/* Classifies a link and adds it. Three clues are gathered first, each of which may be NULL:
+ * `file_format` if the link leads to a file, `service_type` if it leads to a service such as WMS,
+ * and `output_format` if its query asks for a known format. */
 void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_iso_link *link)
 {

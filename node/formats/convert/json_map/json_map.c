@@ -135,6 +135,9 @@ static void add_geojson(const struct walk *walk, const struct fc_json_view *obje
     fc_buf_finish(&text);
 }
 
+/* Converts one value as the walk's rule says. For an ordinary rule, the value must be a string, a
+ * number, a GeoJSON object (for a geometry) or a map from languages to texts. Anything else is
+ * reported. */
 static void add_value(const struct walk *walk, const struct fc_json_view *value)
 {
     const struct fc_json_rule *rule = walk->rule;
