@@ -64,8 +64,9 @@ static bool stop_at_value(void *ctx, const struct fc_xml_node *node)
     return !same;
 }
 
-/* Evaluates the condition after a "[": an optional "!", an attribute's name or a path, and
- * optionally "=" with values. */
+/* Evaluates the condition that starts after a "[". For example, "role=owner|user]" holds if the
+ * node has that attribute with either value, and "./name]" holds if it has that child. A leading
+ * "!" negates the result. */
 static bool condition_holds(const struct fc_xml_node *node, const char *condition)
 {
     const bool negated = *condition == '!';
@@ -74,8 +75,8 @@ static bool condition_holds(const struct fc_xml_node *node, const char *conditio
     struct fc_span values = fc_span(condition, strcspn(condition, "]"));
     /* Split "operand=values" at the "=". Afterwards, `values` holds only what follows it. */
     const struct fc_span operand = fc_span_take(&values, '=');
-    /* An operand with a "/" is a path. stop_at_value returns false at a match, so both its result
-     * and that of the walk are negated here. */
+    /* An operand with a "/" is a path. The walk stops at the first node with a matching value and
+     * then returns false, so false means "found". The same goes for stop_at_value below. */
     bool found = memchr(operand.data, '/', operand.len) &&
                  !walk_step(node, condition, &(struct visitor){stop_at_value, &values});
     /* Otherwise, look for an attribute with that name and one of the values. */
