@@ -96,16 +96,20 @@ bool fc_dcat_described_has(const struct fc_dcat_described *described, const char
     return find_source(described, digest_iri("", fc_span_str(iri))) != NULL;
 }
 
-/* Finds the participant whose entry has precedence for an IRI, or returns FC_E_MISSING. "a[1]" and
- * "a%5B1%5D" are exported as one node, so the holders of all spellings compete. */
+/* Sets `*best` to the participant whose entry has precedence for an IRI. Returns FC_E_MISSING if no
+ * participant has an entry with that key.
+ *
+ * Keys such as "a[1]" and "a%5B1%5D" are exported as the same node. So the IRI is looked up as
+ * given, percent-encoded and decoded, and the holders that are found compete. `lookup_err` is the
+ * result for one spelling. `err` is the overall result, which stays FC_E_MISSING until a holder is
+ * found. */
 static enum fc_err find_holder(const struct fc_dcat_others *others, const char *iri,
                                struct fc_hash *best)
 {
     struct fc_buf scratch[2] = {{0}};
     const struct fc_span encoded = fc_iri_strict(fc_span_str(iri), &scratch[0]);
-    /* Try the IRI as given, percent-encoded, and decoded. Both conversions return their input if
-     * they change nothing, so comparing pointers finds the repeats. `err` stays FC_E_MISSING until
-     * a holder is found. */
+    /* Each conversion has its own scratch buffer. A conversion that changes nothing returns its
+     * input, so comparing pointers finds a repeated spelling. */
     const char *const spellings[] = {iri, (const char *)encoded.data,
                                      (const char *)fc_iri_original(encoded, &scratch[1]).data};
     enum fc_err err = scratch[0].failed || scratch[1].failed ? FC_E_NOMEM : FC_E_MISSING;
@@ -237,6 +241,8 @@ static void keep_referenced_blanks(const struct filter *filter, const struct fc_
     }
 }
 
+/* Removes from `rdf` the descriptions that must not be exported, together with the blank nodes that
+ * only those descriptions refer to. The remaining nodes are recorded as described. */
 enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct fc_rdf *rdf,
                                    const struct fc_hash *participant)
 {

@@ -286,6 +286,8 @@ static unsigned no_line(void *ctx, struct fc_span text)
     return 0;
 }
 
+/* Parses a document that an import has written. If the fast path does not apply, `*read` is false
+ * and `rdf` is left empty. */
 enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct fc_span document,
                                  bool *read)
 {
