@@ -117,7 +117,8 @@ void fc_dcat_unnamed_iri(const struct fc_hash *hash, char out[FC_DCAT_UNNAMED_BY
     fc_hex(hash->b, 16, out + strlen(FC_DCAT_UNNAMED));
 }
 
-/* Names a node after the hash. Returns false if that name is already in use. */
+/* Gives a node the IRI that is made from `hash`. Returns false if that IRI is already in use.
+ * Otherwise returns true, and sets `*err` to the result of adding the IRI to the graph. */
 static bool try_assign_name(struct naming *naming, fc_rdf_id node, const struct fc_hash *hash,
                             enum fc_err *err)
 {
@@ -189,6 +190,8 @@ static enum fc_err add_pending(struct naming *naming, fc_rdf_id node)
     return FC_OK;
 }
 
+/* Fills in `naming->catalogues` and `naming->is_referenced`. fc_dcat_lists tests whether a
+ * statement lists a resource in a catalogue. */
 static void find_referrers(struct naming *naming)
 {
     size_t count;
