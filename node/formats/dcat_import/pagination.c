@@ -74,7 +74,9 @@ static uint64_t page_number(const char *address)
     return 0;
 }
 
-/* Records a statement whose property is `links[link]`. Its subject is a page that we have. */
+/* Records one link between pages. The statement's property is `links[link]`, its subject is a page
+ * that the graph has, and its object is the linked page. This sets `pages->page` from the subject's
+ * URL, and notes the linked page in `scan->missing` if the graph lacks it. */
 static void record_link(struct page_scan *scan, const struct fc_rdf_triple *triple, size_t link,
                         struct fc_dcat_pages *pages)
 {

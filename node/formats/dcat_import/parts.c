@@ -451,6 +451,9 @@ static enum fc_err check_whole_size(struct partitioner *state)
     return err;
 }
 
+/* Emits the entry's parts, and then its main document, which comes last because it lists their
+ * hashes. Returns FC_E_BOUND if splitting cannot make the entry fit. The size check runs even if
+ * listing the items has failed, and its error then takes precedence. */
 static enum fc_err emit_all(struct partitioner *state)
 {
     enum fc_err err = list_items(state);
@@ -479,6 +482,8 @@ static enum fc_err emit_all(struct partitioner *state)
     return emit_main(state);
 }
 
+/* Splits one entry and passes its documents to `split->each`. An entry that is still too large is
+ * reported to `split->fault`, and does not count as an error. */
 enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
                                const struct fc_dcat_split *split)
 {
