@@ -71,8 +71,10 @@ static enum fc_err enqueue(struct fc_dcat_cut *cut, fc_rdf_id node, unsigned ste
     return FC_OK;
 }
 
-/* Queues a statement's object to be described too, unless it is a class or a border. `steps` counts
- * the nodes with an IRI on the way here; blank nodes are free. */
+/* Queues a statement's object, so that its own statements are copied too. An object is skipped if
+ * it has no statements, is a class or is a border. A blank node is otherwise always queued. A node
+ * with an IRI is queued unless `stop_at_iris` is set or `steps`, the number of such nodes on the
+ * path so far, has reached STEPS_MAX. */
 static enum fc_err enqueue_object(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple,
                                   unsigned steps, bool stop_at_iris)
 {
@@ -131,6 +133,8 @@ static enum fc_err copy_backlinks(struct fc_dcat_cut *cut, struct fc_dcat_backli
     return err;
 }
 
+/* Copies the statements of each queued node, which may queue further nodes, until none is left. Of
+ * a run of back links, only the links to this document's nodes are copied. */
 static enum fc_err drain_queue(struct fc_dcat_cut *cut)
 {
     enum fc_err err = FC_OK;
