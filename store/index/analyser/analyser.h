@@ -48,10 +48,12 @@ struct fc_equal_terms { /* a zeroed struct is an empty cache */
 struct fc_analyser {
     struct fc_stemmer *stemmer;
     struct fc_codec *codec;
-    struct fc_buf terms;  /* the entry's terms, encoded as terms.h describes */
-    struct fc_buf words;  /* its unstemmed words; only fc_analyse_apart fills this */
-    struct fc_buf plain;  /* its decompressed content */
-    struct fc_buf unsaid; /* texts without a language tag, until it is guessed */
+    struct fc_buf terms; /* the entry's terms, encoded as terms.h describes */
+    struct fc_buf words; /* its unstemmed words; only fc_analyse_apart fills this */
+    struct fc_buf plain; /* its decompressed content */
+    /* Collects the entry's texts that have no language tag. They are analysed once their language
+     * has been guessed. */
+    struct fc_buf unsaid;
     /* Detects duplicate terms. It maps a term's hash to the term's offset in `terms`. */
     struct fc_hash_table table;
     /* A serial number of the current entry. A word in `words_known` that bears this number has
@@ -59,7 +61,8 @@ struct fc_analyser {
     uint32_t stamp;
     uint32_t term_count, word_count; /* both count towards FC_INDEX_TERMS_MAX */
     uint32_t languages;              /* of the entry's texts: a bit for each fc_stem language */
-    bool apart;                      /* fc_analyse_apart is running */
+    /* Set during fc_analyse_apart: words then go unstemmed into `words` instead of `terms`. */
+    bool apart;
 
     /* Caches that last from entry to entry: of the meanings of property names, of normalised facet
      * values, of providers' equal terms, and of words' stems. */

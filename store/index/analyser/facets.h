@@ -148,8 +148,10 @@ enum fc_facet {
 #undef FC_FACET_ENUM
 };
 
+/* FC_FACETS is the number of facets, and FC_FACETS_ALL is a mask with a bit for each. The analyser
+ * makes terms for the first FC_FACETS_INDEXED of them. */
 enum {
-    FC_FACETS_INDEXED = FC_FACET_CONFORMS, /* those whose values are terms of a document */
+    FC_FACETS_INDEXED = FC_FACET_CONFORMS,
     FC_FACETS = FC_FACET_RESTRICTED + 1,
     FC_FACETS_ALL = (1 << FC_FACETS) - 1,
 };

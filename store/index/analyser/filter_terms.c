@@ -72,7 +72,7 @@ static void add_described_values(struct fc_analyser *analyser, enum fc_facet fac
         else if (fc_facets[facet].closed)
             fc_terms_add_value(analyser, facet, fc_span_str("other"));
         else
-            fc_terms_add_names(analyser, facet, &values.items[i], language, true);
+            fc_terms_add_names(analyser, facet, &values.items[i], language, true); /* counted */
     }
 }
 

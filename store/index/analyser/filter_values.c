@@ -134,6 +134,8 @@ uint32_t fc_column_of_price(double amount)
     return bits + 1;
 }
 
+/* Packs a price into one number that sorts by unit, then by currency, then by amount. Prices are
+ * never converted, so this keeps together those that can be compared. */
 uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency, double amount)
 {
     /* The currencies in the order in which they sort. The empty one is for a price without a
@@ -145,7 +147,8 @@ uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency,
     const int position = fc_span_index(fc_span_str(currency), currencies);
     if (position < 0 || unit == FC_PER_OTHER)
         return 0;
-    /* From the top: 3 bits of unit, the currency, and the highest of the price's 31 bits. */
+    /* Bits 31-29 hold the unit plus 1, so that free offers sort first. Bits 28-24 hold the
+     * currency's position. Bits 23-0 hold the top 24 of the amount's 31 bits. */
     const uint32_t group = ((uint32_t)unit + 1) << CURRENCY_BITS | (uint32_t)position;
     return group << AMOUNT_BITS | fc_column_of_price(amount) >> (31 - AMOUNT_BITS);
 }

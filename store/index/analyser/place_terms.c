@@ -36,7 +36,9 @@ static void add_served_place(struct fc_analyser *analyser, struct fc_span name)
     fc_terms_add_filter(analyser, FC_FILTER_SERVED, fc_span(key, len));
 }
 
-/* A city or region is found by the regions around it, and counts for its country. */
+/* Adds what the gazetteer knows about a city or region. The entry is counted only under the place's
+ * country, but filters also find it by the place's names and by the regions that contain the
+ * place. */
 static void add_known_place(struct fc_analyser *analyser, const struct fc_gazetteer_place *known)
 {
     if (known->country)
@@ -111,6 +113,8 @@ static void add_country_set(struct fc_analyser *analyser, enum fc_facet facet, c
             fc_terms_add_value(analyser, facet, fc_span_str(supersets[k]));
 }
 
+/* Adds the sites where the entry's data is stored. A site is a country code or a free-text name.
+ * The filter `hosting-only` gets terms only if the list of sites is complete. */
 static void add_hosting(struct fc_analyser *analyser, const struct fc_description *about)
 {
     const struct fc_desc_strings sites = about->hosting;
