@@ -191,12 +191,15 @@ enum fc_err fc_preanalysis_put(struct fc_preanalysis *preanalysis, uint32_t gene
                                 .plain = plain,
                                 .size = plain.len};
     if (err == FC_OK)
-        err = collect_results(preanalysis, false);
+        err = collect_results(preanalysis, false); /* only enough to make space */
     if (err != FC_OK)
         return err;
     return fc_team_put(preanalysis->pool, &job);
 }
 
+/* The queue and the requests are both in key hash order. This function therefore consumes results
+ * from the front of the queue until it reaches the wanted key hash. A result with a higher key hash
+ * stays queued for a later call. */
 enum fc_err fc_preanalysis_take(struct fc_preanalysis *preanalysis, uint32_t generation,
                                 const struct fc_hash *key_hash, struct fc_span row,
                                 struct fc_team_terms *terms, bool *found)
@@ -204,7 +207,7 @@ enum fc_err fc_preanalysis_take(struct fc_preanalysis *preanalysis, uint32_t gen
     struct queue *queue = *find_queue_link(preanalysis, generation);
     struct result_header header;
     *found = false;
-    enum fc_err err = collect_results(preanalysis, true);
+    enum fc_err err = collect_results(preanalysis, true); /* wait for all of them */
 
     while (err == FC_OK && queue && queue->first) {
         const struct block *block = queue->first;

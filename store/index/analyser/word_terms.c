@@ -68,6 +68,8 @@ static bool fill_slot(struct fc_word_known *slot, struct fc_span word,
     return true;
 }
 
+/* Looks a word up in the cache. The word's hash picks a single slot. On a miss, the word's terms
+ * are computed and replace what that slot held. */
 struct fc_word_known *fc_word_know(struct fc_words_known *cache, struct fc_stemmer *stemmer,
                                    int language, struct fc_span word)
 {

@@ -69,8 +69,9 @@ FC_MUST_USE enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk, struct fc_stem
 /* Writes up to `words_max` of the sorted words, and sets `*more` if some remain. */
 FC_MUST_USE enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more);
 
-/* Buffers the words and names of up to `max` documents again, after a restart or an abort has lost
- * them. Advances `*doc` towards `end`. */
+/* Restores a rebuild's buffers after a restart or an abort has lost them. It buffers the words and
+ * names of up to `max` documents, starting at number `*doc` and stopping before `end`, and advances
+ * `*doc` past them. */
 FC_MUST_USE enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint32_t end,
                                        uint32_t max);
 
@@ -101,10 +102,10 @@ FC_MUST_USE enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc
 
 /* -- rebuild_batches.c ------------------------------------------------------------------------- */
 
-/* The index is rebuilt in batches of one transaction each. The old rows are cleared, the existing
- * feeds and full syncs are registered, and then their entries are indexed. Searches do not use the
- * index until it is complete, but may use an older one meanwhile
- * (store/index/postings/observer.h). */
+/* The index is rebuilt in steps, also called batches, of one transaction each. The old rows are
+ * cleared, the existing feeds and full syncs are registered, and then their entries are indexed,
+ * which is called filling. Searches do not use the index until it is complete, but may use an older
+ * one meanwhile (store/index/postings/observer.h). */
 
 /* The limits of one batch. */
 struct fc_fill_step {
