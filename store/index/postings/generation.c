@@ -254,8 +254,12 @@ enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)
     return err;
 }
 
-/* Called at commits. Indexes staged entries only once they fill the current chunk, so that a large
- * full sync writes each index row once. */
+/* Keeps the index up with the running full syncs, and is called at each commit. `next` returns
+ * their generations one by one, and then 0.
+ *
+ * A term has one row for each chunk of document numbers. To write those rows only once, this
+ * function does nothing until enough entries are staged to use up the current chunk. It then
+ * indexes just that many. */
 enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx), void *ctx)
 {
     struct fc_bulk *bulk = NULL;
@@ -309,7 +313,7 @@ enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation
 
     struct fc_hash upto = row.upto;
     row.state = FC_GENERATION_HELD;
-    fc_index_judge(ledger, false, &row);
+    fc_index_judge(ledger, false, &row); /* the feed is not set aside */
     err = save_and_update_visibility(index, generation, &row);
     /* This must follow the change of state, because fc_index_put defers the entries of a staged
      * generation. */
@@ -318,6 +322,8 @@ enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation
     return err;
 }
 
+/* Hides a generation that is no longer its feed's current copy. Its rows stay until
+ * fc_index_generation_tidy purges them. */
 enum fc_err fc_index_generation_drop(struct fc_index *index, uint32_t generation)
 {
     struct fc_index_generation row;

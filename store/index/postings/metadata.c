@@ -47,6 +47,7 @@ void fc_index_reach(struct fc_index *index, uint64_t arrivals)
     index->changed = true;
 }
 
+/* Writes the index's INFO row. */
 enum fc_err fc_index_write(struct fc_index *index)
 {
     uint8_t row[INFO_FILLING_BYTES];
@@ -122,7 +123,10 @@ static void load_info_row(struct fc_index *index, bool other_side, struct fc_spa
     }
 }
 
-/* Loads the state of the active index. If neither side has a usable one, the index is stale. */
+/* Finds out which side holds the active index, and loads its state. The side with prefixed keys is
+ * tried first, and then the one with plain keys. If neither has a usable active index, `index` is
+ * marked as stale, which is not an error. `arrivals` is the current position of the replica's
+ * arrival log. */
 enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn, uint64_t arrivals)
 {
     struct fc_span row;

@@ -107,6 +107,8 @@ static void on_transaction_ended(struct fc_replica *replica, bool committed)
 
 /* -- rebuilding -------------------------------------------------------------------------------- */
 
+/* Starts the replacement index, under the range of keys that the active index does not use (see
+ * FC_INDEX_OTHER_SIDE). */
 enum fc_err fc_indexes_begin_next(struct fc_replica *replica)
 {
     assert(!replica->index->stale && !replica->index->filling);
@@ -121,6 +123,8 @@ enum fc_err fc_indexes_begin_next(struct fc_replica *replica)
     return fc_index_reset(next, 0, false);
 }
 
+/* Swaps the two indexes. The replacement becomes the active one (FC_INDEX_ASKED). The old one is
+ * marked as stale, so that it gets no more updates. */
 void fc_indexes_change_places(struct fc_replica *replica)
 {
     struct fc_index *retired = replica->index;
@@ -152,6 +156,8 @@ enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete)
     return fc_index_reset(replica->index, fc_get_be64(random_epoch.b), complete);
 }
 
+/* Sets up the index of a new store. There are no entries yet, so the empty index is already
+ * complete. */
 static enum fc_err initialise(struct fc_replica *replica)
 {
     bind_transaction(replica);
@@ -222,7 +228,9 @@ static enum fc_err on_standing_changed(struct fc_replica *replica, uint32_t gene
     return fc_index_settle(replica->second, generation, replica->ledger, aside);
 }
 
-/* A second index defers its purging until it is complete. */
+/* Does one step of background work. The active index merges its new documents and purges deleted
+ * ones. The second index only merges all its new documents, and puts off purging until it is
+ * complete. */
 static enum fc_err on_idle(struct fc_replica *replica, uint32_t rows_max, bool *more)
 {
     enum fc_err err = fc_index_tidy(replica->index, rows_max, more);
@@ -231,6 +239,8 @@ static enum fc_err on_idle(struct fc_replica *replica, uint32_t rows_max, bool *
     return fc_index_merge(replica->second, true);
 }
 
+/* Announces a batch of `count` changes. If the batch is large, the active index buffers it, and
+ * batch_end then writes or discards the buffer. */
 static enum fc_err batch_begin(struct fc_replica *replica, uint32_t generation, size_t count)
 {
     return fc_index_changes_begin(replica->index, generation, count);
@@ -302,6 +312,7 @@ static enum fc_err verify_index(struct fc_replica *replica)
     return err == FC_OK && memcmp(&actual, &expected, sizeof actual) != 0 ? FC_E_CORRUPT : err;
 }
 
+/* Marks the index as stale, so that it is rebuilt, and abandons any second index. */
 static enum fc_err discard_indexes(struct fc_replica *replica)
 {
     return fc_indexes_reset(replica, false);
