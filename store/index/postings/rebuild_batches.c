@@ -259,7 +259,9 @@ static enum fc_err read_ahead(struct fc_index *index, struct fc_read_ahead *ahea
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Buffers up to `left` entries. Returns FC_E_MISSING if no entries are left. */
+/* Indexes up to `left` entries, from the unfinished generations in ascending order.
+ * `index->filled_below` serves as the cursor: it is advanced to the generation that is being
+ * indexed. Returns FC_E_MISSING if all generations are finished. */
 static enum fc_err add_entries(struct fc_index *index, struct filler *filler, uint32_t left)
 {
     enum fc_err err = FC_OK;
@@ -291,10 +293,10 @@ static enum fc_err purge_and_complete(struct fc_index *index, uint32_t rows)
     return FC_OK;
 }
 
-/* Whether it is time to sort and write the buffers. If the caller's thread has to sort, the number
- * of documents is limited to `index->held_max`, by default FC_INDEX_HELD_MAX, to keep that step
- * short. If another thread sorts (`is_timed`), the limit is scaled up so that the default becomes a
- * whole chunk. */
+/* Whether it is time to sort and write the buffers. If the caller's thread has to sort, at most
+ * about `index->held_max` documents are buffered, which keeps the sort short. If another thread
+ * sorts (`is_timed`), a long sort does no harm. The limit is then multiplied so that its default,
+ * FC_INDEX_HELD_MAX, becomes a whole chunk. */
 static bool has_buffered_enough(const struct fc_index *index, const struct filler *filler)
 {
     uint32_t held_max =
@@ -302,7 +304,13 @@ static bool has_buffered_enough(const struct fc_index *index, const struct fille
     return fc_bulk_full(filler->bulk) || index->held_to - index->held_from >= held_max;
 }
 
-/* The BUFFERING phase: writes the rows of the next documents, and buffers their words and names. */
+/* Does one step of the BUFFERING phase: writes the rows of the next documents, and buffers their
+ * words and names. The step has one of three outcomes:
+ *
+ * - More entries are left and the buffers have space, so the phase continues.
+ * - The buffers are full enough or hold the last entries, so SORTING begins.
+ * - No entries are left and the buffers are empty, so the final purge runs, which ends the
+ *   rebuild. */
 static enum fc_err buffer_entries(struct fc_index *index, struct filler *filler,
                                   struct fc_fill_step *step)
 {
@@ -353,6 +361,8 @@ static enum fc_err begin_prefixes(struct fc_index *index, struct filler *filler)
     return fc_word_prefixes_begin(index, index->held_from >> FC_DOCS_CHUNK_BITS, &filler->prefixes);
 }
 
+/* Does one slice of the current WRITING phase, and moves to the next phase if that finishes it.
+ * `entries` is the slice's budget. */
 static enum fc_err write_slice(struct fc_index *index, struct filler *filler, uint32_t entries)
 {
     bool more = true;

@@ -1,6 +1,13 @@
 /* The in-memory state of a search index. Names in capitals, such as PENDING, are the kinds of rows
  * in rows.h. A document is an indexed entry, and has a number. The members that must survive a
- * restart are stored in the INFO row (metadata.c). */
+ * restart are stored in the INFO row (metadata.c).
+ *
+ * The state serves four jobs:
+ *
+ * - Merging adds new documents, which wait in PENDING rows, to the row of each of their terms.
+ * - Purging removes deleted documents, which wait in PURGED rows, from the rows of their terms.
+ * - A full sync stages a feed's entries, which are then indexed in large batches.
+ * - A rebuild clears the index and "fills" it again from all entries, over many transactions. */
 #ifndef FC_STORE_INDEX_POSTINGS_STATE_H
 #define FC_STORE_INDEX_POSTINGS_STATE_H
 
@@ -50,7 +57,9 @@ struct fc_index {
     uint32_t filled_below; /* the generations below this one are fully indexed */
     /* The range of documents, within one chunk, whose words are buffered and not yet written. */
     uint32_t held_from, held_to;
-    void *filler; /* owns those buffers; may be NULL */
+    /* The rebuild's working state (struct filler), which owns the buffered words. It may be
+     * NULL. */
+    void *filler;
     void (*filler_destroy)(void *filler);
     /* `filler` has advanced since the last commit, so an abort must discard it. */
     bool filler_ahead;
@@ -62,8 +71,8 @@ struct fc_index {
     bool postpones;             /* indexing is postponed to the commit (postponed.h) */
     struct fc_buf postponed;    /* the entries that wait for the commit */
 
-    /* The number of changes from which a batch is buffered in `changes`. Like the other limits
-     * below, it is a member so that tests can lower it. The default is FC_INDEX_CHANGES_MIN. */
+    /* A batch with at least this many changes is buffered in `changes`; FC_INDEX_CHANGES_MIN by
+     * default. This limit and those below are members so that tests can lower them. */
     uint32_t changes_min; /* default: FC_INDEX_CHANGES_MIN */
     /* How many deleted documents may wait before commits purge them; FC_INDEX_PURGES_MAX by
      * default. */

@@ -49,7 +49,7 @@ enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
     for (unsigned set = 1; set <= FC_VERDICT_SETS && err == FC_OK; set++) {
         struct fc_index_key key =
             fc_verdict_key_chunk(fc_verdict_key_set(set), doc >> FC_DOCS_CHUNK_BITS);
-        err = fc_index_docs_patch(index, &key, &doc, 1, false);
+        err = fc_index_docs_patch(index, &key, &doc, 1, false); /* remove */
     }
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -74,7 +74,7 @@ static enum fc_err purge_violations(struct fc_index *index, uint32_t generation,
     for (size_t at = 0; at < ids.len && err == FC_OK; at += FC_VIOLATION_ID_BYTES) {
         const struct fc_index_key key = fc_verdict_key_chunk(
             fc_verdict_key_violation(generation, ids.data + at), docs[0] >> FC_DOCS_CHUNK_BITS);
-        err = fc_index_docs_patch(index, &key, docs, count, false);
+        err = fc_index_docs_patch(index, &key, docs, count, false); /* remove */
     }
     fc_buf_finish(&ids);
     return err;
@@ -87,7 +87,7 @@ enum fc_err fc_verdict_rows_purge(struct fc_index *index, uint32_t generation, c
     for (unsigned verdict = 1; verdict <= FC_VERDICT_SETS && err == FC_OK; verdict++) {
         const struct fc_index_key key =
             fc_verdict_key_chunk(fc_verdict_key_set(verdict), docs[0] >> FC_DOCS_CHUNK_BITS);
-        err = fc_index_docs_patch(index, &key, docs, count, false);
+        err = fc_index_docs_patch(index, &key, docs, count, false); /* remove */
     }
     return err;
 }
