@@ -27,7 +27,8 @@ enum {
 /* Returns the key of a chunk's status row. */
 struct fc_index_key fc_word_prefixes_key(uint32_t chunk);
 
-/* Whether a status row says that the prefixes cover all merged documents of the chunk. */
+/* Returns whether a chunk's prefixes are up to date, that is, cover all documents in its postings.
+ * `row` is the value of the chunk's status row. */
 bool fc_word_prefixes_whole(struct fc_span row);
 
 /* Returns the common start of the keys of all prefixes that begin with `prefix`. */

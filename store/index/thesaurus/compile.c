@@ -194,6 +194,8 @@ static void add_forms(struct table *table, int language, const char *text)
     }
 }
 
+/* Adds a word or phrase from the current line to `concept`. `related` says that the line is a "see
+ * xx:" line. */
 static void add_word(struct table *table, struct concept *concept, int language, char *text,
                      bool related)
 {
@@ -394,6 +396,8 @@ static uint32_t slots_for(uint32_t count)
     return 4 * count / 3 + 1;
 }
 
+/* Builds `table->stems`, which finds words by the hash of their stems. Words with equal stems meet
+ * while probing for a free slot, so this also checks them for undeclared ambiguity. */
 static void build_stem_table(struct table *table)
 {
     table->stem_slots = slots_for(table->word_count);
@@ -574,7 +578,9 @@ static uint32_t write_names(struct fc_buf *out)
 
 /* -- output files ------------------------------------------------------------------------------ */
 
-/* Appends only the strings that rows refer to, and updates the offsets in concepts and words. */
+/* Appends the section of strings. Only the names of concepts and the texts of words are needed at
+ * run time. They are therefore interned again into an empty `table->texts`, and their offsets are
+ * updated. The offsets in `table->forms` are invalid afterwards. */
 static void put_texts(struct table *table, struct fc_buf *out)
 {
     struct fc_buf texts = table->texts;

@@ -98,8 +98,10 @@ static bool look_up_prefixes(const struct splitter *splitter, struct fc_span wor
     return any & 1u << splitter->language;
 }
 
-/* Splits `word` into the parts from `part_index` on, choosing the longest first part whose
- * remainder is a word or another compound. Returns the total number of parts, or 0. */
+/* Splits `word` recursively. `part_index` parts have already been cut from the front of the
+ * compound, and `word` is what remains. A remainder that is a known word becomes the last part.
+ * Otherwise each known beginning is tried, longest first, until the rest can be split too. Returns
+ * the total number of parts, or 0 if there is no such split. */
 static size_t split_word(const struct splitter *splitter, struct fc_span word, size_t part_index)
 {
     uint32_t prefix_languages[FC_WORD_BYTES_MAX + 1];

@@ -69,6 +69,7 @@ uint32_t fc_concepts_sum(void)
     return FC_CONCEPTS_SUM;
 }
 
+/* Whether the table was built with this stemmer. */
 bool fc_concepts_fit(struct fc_stemmer *stemmer)
 {
     return fc_stemmer_fingerprint(stemmer) == FC_CONCEPTS_STEMMER;
@@ -156,6 +157,7 @@ bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span st
     }
 }
 
+/* Extends the hash of a lookup key by one stem. The stems of a key are separated by spaces. */
 static uint64_t add_stem(uint64_t hash, struct fc_span stem, bool first)
 {
     return fc_fnv(first ? FC_FNV_BASIS : fc_fnv_byte(hash, ' '), stem);
@@ -270,6 +272,7 @@ struct fc_known_word fc_known_word(struct fc_span word)
     return known_by_hash(fc_concept_hash(word));
 }
 
+/* Returns the languages in which the word is a stop word. */
 uint32_t fc_small_word(struct fc_span word)
 {
     return languages_of(FC_CONCEPTS_STOP_WORDS, fc_concept_hash(word));

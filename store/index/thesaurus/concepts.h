@@ -84,8 +84,8 @@ bool fc_concept_phrase_may_exist(const struct fc_concept_phrase *phrase, int lan
  * none. */
 bool fc_concept_next_subtype(uint16_t concept, uint16_t *at);
 
-/* Like fc_concept_next_subtype, but iterates over the `specific` concepts that have `concept` in
- * `near[0]`. */
+/* Like fc_concept_next_subtype, but follows another link: it iterates over the concepts in
+ * words/specific/ whose "see:" line names `concept` first. */
 bool fc_concept_next_narrower(uint16_t concept, uint16_t *at);
 
 /* Whether one is related to the other, or both to a third. */
