@@ -42,9 +42,11 @@ struct fc_journal {
     struct fc_syncer syncer;
     int fd; /* of the journal file, or -1 if there is none */
     size_t file_bytes;
-    enum fc_journal_mark mark; /* the highest that the store's file may carry */
-    /* The base that the latest record names, and all later commits. Empty if the store synced its
-     * last commit itself. */
+    /* The mark in the store's file. After a failed write of the mark, it is the higher of the old
+     * and the new one, since either may be on disk. */
+    enum fc_journal_mark mark;
+    /* commits[0] is the base that the latest record names, and the others are all later commits, in
+     * order. `count` is 0 if the store synced its last commit itself. */
     struct commit commits[FC_JOURNAL_COMMITS_MAX + 1];
     uint32_t count;
     /* The commit between fc_journal_begin and fc_journal_end. Its `len` is 0 if it is not
@@ -332,9 +334,12 @@ static bool prepare_part(struct fc_journal *journal, const struct fc_buf *change
     return true;
 }
 
-/* Invalidates the record of a failed commit. Otherwise recovery would replay that commit instead of
- * the ones after it. If it is the only record, it is not erased, because a needed journal without
- * records counts as damaged; the journal is marked as not needed instead. */
+/* Makes sure that recovery will not replay the record in doubt, whose commit failed. Clears
+ * `in_doubt` on success.
+ *
+ * Normally the record's first block is overwritten with zeros. That will not do for the journal's
+ * only record: recovery takes the mark NEEDED without any record for damage. In that case the mark
+ * is lowered to IDLE instead, so that recovery ignores the journal. */
 static void invalidate_doubtful_record(struct fc_journal *journal)
 {
     if (!journal->in_doubt)
@@ -347,6 +352,9 @@ static void invalidate_doubtful_record(struct fc_journal *journal)
     journal->in_doubt = rc != 0;
 }
 
+/* Syncs the store's file and removes the journal. The order of the steps makes a crash harmless at
+ * any point: first all commits reach the disk, then the mark IDLE says that the journal is not
+ * needed, then its file is removed, and finally the mark is cleared. */
 int fc_journal_settle(struct fc_journal *journal)
 {
     invalidate_doubtful_record(journal);
@@ -401,6 +409,8 @@ static int resolve_doubtful_record(struct fc_journal *journal)
     return journal->in_doubt ? EIO : sticky_error(journal);
 }
 
+/* Writes and syncs the prepared record. The mark is raised to NEEDED only afterwards, so that
+ * recovery never finds that mark without a record. */
 static int write_next_record(struct fc_journal *journal)
 {
     int rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), journal->next.offset);
@@ -453,6 +463,9 @@ static int close_batch(struct fc_journal *journal)
     return rc;
 }
 
+/* Prepares for one of three kinds of commit. If there is a batch, the store is about to write it to
+ * its file, and only the closing part is needed. Otherwise the commit gets a record of its own if
+ * possible, and else bypasses the journal. */
 int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, bool *journalled)
 {
     *journalled = false;
