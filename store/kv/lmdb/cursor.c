@@ -162,7 +162,7 @@ enum fc_err fc_lmdb_next(struct fc_kv_cursor *base, struct fc_span *found, struc
     if (cursor->steps < SCAN_STEPS) {
         cursor->steps++;
         if (cursor->steps == SCAN_STEPS)
-            fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
+            fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true); /* a scan begins */
     }
 
     /* If LMDB's cursor is still on the current row and nothing has been written since, it can

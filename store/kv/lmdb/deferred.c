@@ -24,9 +24,9 @@ bool fc_lmdb_deferred_view(struct fc_lmdb_deferred *deferred, uint64_t in_file,
         *view = deferred->view;
         fc_overlay_retain(view->overlay);
     }
-    /* The number is that of the file's commit under the overlay, plus the deferred commits. This
-     * also holds for a snapshot that is ahead of the overlay: that happens only between a flush and
-     * the overlay's removal, when both have the same rows. */
+    /* Compute the store's commit number. With deferred commits, count from `deferred->in_file`, not
+     * from the snapshot's `in_file`. A snapshot taken just after a flush, before the overlay is
+     * dropped, has a higher `in_file` but the same rows, and must get the same number. */
     uint32_t commits = deferred->view.commit;
     *number = deferred->offset + (commits > 0 ? deferred->in_file + commits : in_file);
     pthread_mutex_unlock(&deferred->mutex);

@@ -193,7 +193,8 @@ static int replay_commit(const struct lmdb *lmdb, struct fc_span changes)
 }
 
 /* Opens the environment of a file that has been rolled back to its base. LMDB refuses a marked
- * file, so the mark is lifted meanwhile. */
+ * file, so the mark is removed for the moment of opening. It is put back even if the opening fails,
+ * because the file still depends on the journal. Returns the first error. */
 static enum fc_err open_base(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
     enum fc_err err = fc_lmdb_recovery_unmark(recovery);
@@ -289,9 +290,10 @@ static enum fc_err open_unreplayed(struct lmdb *lmdb, const struct fc_lmdb_recov
 static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
     struct fc_lmdb_recovery recovery;
-    /* Drop any overlay, because the journal has all of its rows. The second argument is the number
-     * of LMDB commits that the replay will make of them. Deferred commits are replayed together as
-     * one, whereas those that open_unreplayed loaded are replayed one by one. */
+    /* When the store is reopened, it may still have an overlay. Drop it, because the replay brings
+     * back all its rows. To keep the commit numbers continuous, say how many LMDB commits those
+     * rows will become: one for a batch of deferred commits, or one each for the commits that
+     * open_unreplayed loaded. */
     fc_lmdb_deferred_flushed(&lmdb->deferred, lmdb->unreplayed ? lmdb->deferred.view.commit : 1);
     lmdb->unreplayed = false;
     lmdb->flush_error = 0;

@@ -70,7 +70,8 @@ struct lmdb {
     struct fc_journal *journal; /* exists while a journalled environment is open */
     struct fc_buf changes;      /* the write transaction's changes, encoded for the journal */
     struct fc_lmdb_advice advice;
-    bool advised; /* fc_lmdb_advise has dealt with the current map */
+    /* fc_lmdb_advise has already tried to turn off read-ahead for the current map. */
+    bool advised;
 
     unsigned open;           /* how many transactions are open, not counting readers' */
     struct lmdb_txn *writer; /* the open write transaction, or NULL */
@@ -91,8 +92,9 @@ struct lmdb {
 
     struct fc_lmdb_deferred deferred;
     bool defers; /* commits may be deferred */
-    /* Deferring starts only after some direct commits. `direct_left` counts those down. While there
-     * is nothing to flush, it grows again by one every TICK_US, up to `direct_commits`. */
+    /* A commit is deferred only when `direct_left` is 0. Each journalled direct commit decrements
+     * it. While there is nothing to flush, it grows again by one every TICK_US, up to
+     * `direct_commits`. Occasional commits are thus direct, and only a run of them is deferred. */
     uint32_t direct_left, direct_commits;
     uint64_t tick_us; /* when the next periodic flush is due */
     /* Why the last flush failed, as an LMDB error code or errno value, or 0 if it succeeded. */
@@ -138,7 +140,8 @@ struct lmdb_cursor {
     enum fc_table table;
     /* the first overlay row after `key`; valid while `on_row` */
     struct fc_overlay_row next_deferred;
-    /* LMDB's cursor is on `key`, provided that `changes` still equals the transaction's. */
+    /* `on_row` says that LMDB's cursor was left on `key`, and `changes` is the transaction's count
+     * of writes at that moment. If the count has risen since, the cursor must seek `key` again. */
     bool on_row;
     uint64_t changes;
     uint32_t steps; /* calls of fc_lmdb_next since the last seek, up to SCAN_STEPS */
