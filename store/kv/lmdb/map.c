@@ -36,8 +36,9 @@ uint64_t fc_lmdb_map_limit(const struct lmdb *lmdb)
     return lmdb->map_bytes_max ? lmdb->map_bytes_max : map_bytes_ceiling;
 }
 
-/* LMDB does not reveal the address of its map. But any value that it returns lies in a page of the
- * map, and each page begins with its own number, from which the map's start follows. */
+/* Turns off read-ahead once the store is large. madvise() needs the address of the map, which LMDB
+ * does not reveal. So this reads a row that always exists, and rounds its address down to the start
+ * of its page. A page begins with its own number, and the map starts that many pages earlier. */
 void fc_lmdb_advise(struct lmdb *lmdb)
 {
     MDB_txn *txn;

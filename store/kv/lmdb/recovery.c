@@ -160,6 +160,12 @@ enum fc_err fc_lmdb_repair_end(const char *dir)
 
 /* -- recovery ---------------------------------------------------------------------------------- */
 
+/* Tells three cases apart:
+ *
+ * - The data file does not need the journal. Nothing is changed.
+ * - It needs the journal, which has all records and a sound base. The file is rolled back to that
+ *   base.
+ * - It needs the journal, which is damaged. That is an error unless `damage->repair` is set. */
 enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
                                    struct fc_lmdb_damage *damage)
 {
@@ -190,6 +196,7 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
     if (err && err != FC_E_CORRUPT)
         return err;
 
+    /* At this point `err` is FC_E_CORRUPT if the base failed its check, and otherwise FC_OK. */
     bool damaged = needed && (!usable || err);
     damage->found = damaged || damage->resumed;
     if (damage->found && !damage->repair)

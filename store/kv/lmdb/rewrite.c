@@ -158,6 +158,8 @@ static enum fc_err copy_table(struct batch *batch)
     return FC_OK;
 }
 
+/* Runs one transaction of the spare store. It first updates the rows that have changed since they
+ * were copied. Only if none of them is left does it copy further rows. */
 static enum fc_err run_batch(const struct fc_rewrite *rewrite, struct batch *batch)
 {
     enum fc_err err = fc_kv_begin(rewrite->kv, false, &batch->from);

@@ -37,7 +37,7 @@ enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write)
         return FC_E_MAP_FULL;
     err = fc_lmdb_grow_when_idle(lmdb);
     if (!err && !lmdb->open)
-        err = fc_lmdb_grow_for(lmdb, 0);
+        err = fc_lmdb_grow_for(lmdb, 0); /* restores the margin of free space */
     if (!err && !lmdb->open)
         fc_lmdb_advise(lmdb);
     return err;
@@ -78,6 +78,8 @@ enum fc_err fc_lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
     uint64_t last_commit = mdb_txn_id(created->txn);
     if (write && !created->defers)
         last_commit--;
+    /* Get the overlay that belongs on top of this snapshot of the file, and the store's commit
+     * number. */
     bool current =
         fc_lmdb_deferred_view(&lmdb->deferred, last_commit, &created->view, &created->number);
     assert(current); /* only this thread flushes */
@@ -168,7 +170,9 @@ static enum fc_err stop_deferring(struct lmdb_txn *txn)
     return fail_txn(txn, rc);
 }
 
-/* Commits to the journal and the overlay, or stops deferring if the journal has no room. */
+/* Commits a deferring transaction to the journal and the overlay. If the journal has no space, this
+ * turns the transaction into a direct one instead, and still returns FC_OK. The caller sees that
+ * `txn->defers` is now false, and must commit it directly. */
 static enum fc_err try_deferred_commit(struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
@@ -368,6 +372,7 @@ enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table)
      * data file. */
     if (txn->lmdb->journal)
         txn->lmdb->changes.failed = true;
+    /* Tell a running rewrite. The empty key stands for the whole table. */
     if (txn->lmdb->written)
         txn->lmdb->written(txn->lmdb->written_ctx, table, fc_span("", 0));
 
@@ -395,7 +400,7 @@ enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
     assert(LIST_EMPTY(&txn->cursors));
 
     if (txn->changes >= SCAN_CHANGES)
-        fc_lmdb_advice_pass(&txn->lmdb->advice, false);
+        fc_lmdb_advice_pass(&txn->lmdb->advice, false); /* ends count_change's read-ahead */
     txn->changes = 0;
     fc_buf_clear(&txn->lmdb->changes);
     if (txn->defers) {
