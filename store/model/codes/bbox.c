@@ -180,8 +180,13 @@ static bool read_number(struct fc_span *text, double *out)
     return digits > 0;
 }
 
-/* Whether the part is a box whose western side has the greater longitude. Two corners can say so. A
- * polygon cannot, but converters write such a box as a ring that starts along the southern side. */
+/* Whether the current part is meant as a box across the antimeridian, such as from 170 east to
+ * -170. `scan->part` has only the least and greatest longitudes, and so would cover the rest of the
+ * globe instead. The order of the positions reveals the intent in two cases:
+ *
+ * - two corners, of which the first has the greater longitude: 170 -20, -170 -10
+ * - a rectangle that a converter made from such corners: 170 -20, -170 -20, -170 -10, 170 -10, 170
+ *   -20 */
 static bool crosses_antimeridian(const struct scan *scan)
 {
     const struct position *ring = scan->first;
@@ -197,7 +202,8 @@ static bool crosses_antimeridian(const struct scan *scan)
     const double width = box->east - box->west;
     if (scan->position_count != 5 || !(width > 180 && width < 360))
         return false;
-    /* The ring runs from the south-east corner through the south-west to the north-west one. */
+    /* The first three positions must be the south-east, south-west and north-west corners of `box`.
+     * No position lies outside `box`, so these comparisons test for equality. */
     return ring[0].x >= box->east && ring[1].x <= box->west && ring[1].y <= box->south &&
            ring[2].x <= box->west && ring[2].y >= box->north;
 }

@@ -89,6 +89,8 @@ static bool merge_version(const char **known, const char *text)
     return same;
 }
 
+/* Returns the bits of enum element that a code spells out, such as CC, BY and SA for
+ * "CC-BY-SA-4.0". */
 static unsigned elements_of(const char *code)
 {
     return (strstr(code, "CC") ? CC : 0U) | (strstr(code, "BY") ? BY : 0U) |
@@ -248,6 +250,8 @@ static struct fc_span without_parameters(enum fc_code_list list, struct fc_span 
     return end ? fc_span(text.data, (size_t)(end - text.data)) : text;
 }
 
+/* Tries three readings of the text in turn: as a language tag such as "pt-BR", as a single known
+ * phrase, and as a sequence of known phrases whose meanings are combined. */
 const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text)
 {
     struct fc_code_key key;

@@ -201,6 +201,8 @@ static void add_languages(struct compiler *compiler)
         if (select_row(compiler, language->alpha2))
             add_phrase(compiler, fc_span_str(language->alpha3), false);
 
+    /* Add the languages' names as optional phrases. These lists also name other things than
+     * languages, for which no row is selected. */
     const char *names;
     for (size_t i = 0; (names = fc_value_names(i)); i++) {
         names++; /* they are written as "|name|name|" */
