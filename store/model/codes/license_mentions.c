@@ -64,8 +64,12 @@ static void skip_words(struct fc_word_reader *reader, size_t start, size_t len)
         continue;
 }
 
-/* Consumes the URL, name or phrase at offset `start`. Returns its licence, its row of
- * license_words.txt, or NULL. */
+/* Reads what begins with the word at offset `start`, and moves the reader past it. The result is
+ * one of three things:
+ *
+ * - a licence, if the text has its URL or name there;
+ * - a pseudo-code from license_words.txt ("negation", "other-..." or "neutral");
+ * - NULL for anything else. */
 static const struct fc_code *read_mention(struct fc_word_reader *reader, size_t start)
 {
     struct fc_span rest = fc_span(reader->text.data + start, reader->text.len - start);
@@ -137,6 +141,8 @@ void fc_license_mentions_add(struct fc_span text, struct fc_license_mentions *fo
             negated_words = clause_ended ? 0 : negated_words - 1;
         }
 
+        /* A licence that is not open always counts. An open one counts only if no negation precedes
+         * or follows it. */
         code = read_mention(&reader, word.at);
         if (code_starts_with(code, "negation"))
             negated_words = NEGATED_WORDS + 1; /* it is decremented before the next word is read */

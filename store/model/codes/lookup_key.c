@@ -3,7 +3,8 @@
 #include "store/util/ascii.h"
 #include "store/util/text/words.h"
 
-/* Also marks a phrase boundary between a letter and a digit. Returns false if the key is full. */
+/* Appends a byte to the key, and marks that a phrase may end where letters and digits meet. Returns
+ * false if the key is full. */
 static bool append(struct fc_code_key *key, char c)
 {
     if (key->len + 1 == FC_CODE_KEY_BYTES)
