@@ -65,6 +65,8 @@ static enum fc_rdf_syntax guess_syntax(const char *path, struct fc_span text)
 
 /* -- listing ----------------------------------------------------------------------------------- */
 
+/* Adds a file to the list, and folds its identity into `files->fingerprint`. The fingerprint also
+ * covers fedcat's version, so that an upgrade invalidates the cache. */
 static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
 {
     struct stat info;

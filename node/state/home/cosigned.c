@@ -76,7 +76,8 @@ static bool find_signature(const struct fc_record *record, const struct fc_key *
     return false;
 }
 
-/* Writes the record without invalid signatures, which anyone could add. */
+/* Appends the record with only the valid signatures of current governors, because anyone could add
+ * other signatures. Returns FC_E_SIGNATURE if none is left. */
 static enum fc_err write_valid_signatures(const struct fc_ledger *ledger,
                                           const struct fc_record *record, struct fc_buf *out)
 {
