@@ -90,10 +90,14 @@ static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, 
     }
 }
 
-/* Compares the key's counter, a file that records the last head that it signed, with the feed in
- * the store. COUNTER_BEHIND means that the feed has a head that was not signed here, and
- * FEED_BEHIND that the store lacks heads that were. These are the checks that fc_author_sign makes
- * before it signs. */
+/* Makes the checks that fc_author_sign makes before it signs. The key's counter is a file that
+ * records the last head that the key signed on this node. That head is compared with the feed's
+ * highest head in the store.
+ *
+ * For example, let the counter be at version 7. If the store has version 8, or a different version
+ * 7, the key has signed elsewhere (COUNTER_BEHIND). If the store has only version 5, it lacks heads
+ * that were signed here (FEED_BEHIND). Version 6 is no problem, because the counter keeps a copy of
+ * the last delta. */
 static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
                                             const struct fc_participant *owner,
                                             const struct fc_counter_state *counter)
@@ -113,8 +117,8 @@ static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
     if (stored > counter->version ||
         (stored == counter->version && !fc_hash_eq(&hash, &counter->head_hash)))
         return FC_KEY_REASON_COUNTER_BEHIND;
-    /* The counter has a copy of the last delta, so one missing version does no harm. If that delta
-     * is the feed's first, no other can be missing. */
+    /* The store is behind if it lacks more than the last version. That is impossible if the last
+     * version is the feed's first. */
     bool behind = stored + 1 < counter->version && fc_version_seq(counter->version) > 1;
     return behind ? FC_KEY_REASON_FEED_BEHIND : FC_KEY_REASON_NONE;
 }
