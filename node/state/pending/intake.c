@@ -49,6 +49,11 @@ static struct fc_receipt choose_receipt(const struct fc_ledger *ledger,
     return *claimed;
 }
 
+/* A stored application is not always a duplicate, because a member asks for a renewal with the very
+ * same bytes. The generations tell the two cases apart. For example, a newcomer's receipt has
+ * generation 0, and its admission raises the generation in the ledger to 1. A second copy that
+ * arrives before the admission is a duplicate. One that the member submits afterwards asks for a
+ * renewal. */
 enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *ledger,
                             const struct fc_pending_intake *intake,
                             const struct fc_record *application)
@@ -58,6 +63,9 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
     struct fc_hash hash;
     if (!first_charter)
         return FC_E_FEDERATION;
+
+    /* The federation's id is the hash of its first charter. FC_E_KNOWN means here that the
+     * application is already stored. */
     enum fc_err err =
         fc_applications_check(home, &first_charter->record.hash, application->bytes, &hash);
     if (err != FC_OK && err != FC_E_KNOWN)
