@@ -216,10 +216,14 @@ static bool collect_application(struct scan *scan, const struct fc_record *recor
     return true;
 }
 
-/* Collects the signed records of a file. Applications are left for visit_application. */
+/* Collects the governed records and charter drafts of a file, except those that are unsigned or
+ * that a governor has dropped. An application only keeps its file from being deleted;
+ * visit_application collects it later. Returns whether the file is still needed. */
 static bool collect_signed(struct scan *scan, const struct fc_record_file *file,
                            uint64_t written_ms)
 {
+    /* A charter's carry list comes just before the charter, so it is remembered for one
+     * iteration. */
     struct fc_span carry = fc_span_str("");
     bool is_pending = false;
     for (size_t i = 0; i < file->count; i++) {

@@ -331,8 +331,12 @@ static enum fc_err show_offer(struct fc_decryptor *decryptor, const struct item 
     return fc_derived_put(decryptor->view, &decryptor->participant, &entry, offer->document);
 }
 
-/* Replaces the entry's claim and its text. If the entry is no longer shown under the real key that
- * it had, sets `*vacated_key` to that key's hash, and otherwise to zero. */
+/* Stores an offer's new link, replaces its claim, and shows `offer` if the new claim is the first.
+ * `offer` is read only if the new link's state is FC_OPENED_DECRYPTED.
+ *
+ * If the entry was shown under a real key and no longer is, `*vacated_key` is set to that key's
+ * hash. The old text is then still in the view, until refill_vacated_key removes it. Otherwise
+ * `*vacated_key` is set to zero. */
 static enum fc_err store_offer(struct fc_decryptor *decryptor, const struct item *item,
                                const struct fc_restricted_offer *offer, struct fc_hash *vacated_key)
 {
@@ -362,13 +366,17 @@ static enum fc_err store_offer(struct fc_decryptor *decryptor, const struct item
             fc_opened_find_shown_key(decryptor->view, participant, &item->key_hash, &real_key_hash);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
+    /* If the entry is shown under the same real key as before, that key is not vacated after
+     * all. */
     if (fc_hash_eq(&real_key_hash, vacated_key))
         *vacated_key = (struct fc_hash){{0}};
     return show_offer(decryptor, item, offer);
 }
 
-/* Shows the entry that has the next claim to a real key. Its text was not kept, so it is decrypted
- * again; if that fails it loses its claim. Returns FC_E_MISSING if no claim is left. */
+/* Tries to fill a vacated real key with the entry that now has the first claim to it, and sets
+ * `*shown` to whether that succeeded. The view keeps only the text that it shows, so the entry must
+ * be decrypted again. An entry that is not decrypted loses its claim, so the next call tries
+ * another. Returns FC_E_MISSING if no claim is left. */
 static enum fc_err promote_claim(struct fc_decryptor *decryptor,
                                  const struct fc_hash *real_key_hash, bool *shown)
 {
@@ -381,7 +389,9 @@ static enum fc_err promote_claim(struct fc_decryptor *decryptor,
         err = item_load(decryptor, &item);
     if (err == FC_OK && item.old_link.state != FC_OPENED_DECRYPTED)
         err = FC_E_CORRUPT;
-    /* An entry whose content has changed is decrypted by its own update, which is still to come. */
+    /* If the entry has changed or gone since it made the claim, its new link stays FC_OPENED_NONE,
+     * and store_offer only withdraws the claim. The entry's own update, which is still to come,
+     * decrypts any new content. */
     if (err == FC_OK && has_same_content(&item))
         err = open_offer(decryptor, &item, &opened);
     if (err == FC_OK)

@@ -49,8 +49,13 @@ static void set_needs_search(struct fc_feed_watch *watch, struct fc_watched_feed
     feed->needs_search = needs_search;
 }
 
-/* Reads the feed's stamp. If that has changed, starts a new round for a feed with encrypted
- * entries, or schedules a search of any other feed. */
+/* Reads the feed's stamp, and reacts to a change in one of four ways:
+ *
+ * 1. If the feed is known to have encrypted entries, it gets a new round.
+ * 2. If no search is under way, or the search has become invalid, a new search starts.
+ * 3. If a search of all entries is under way, the change is left until that search ends.
+ * 4. If a search of changes is under way, it will reach the new ones, so only the stamp is
+ * saved. */
 static enum fc_err refresh_stamp(struct fc_feed_watch *watch, struct fc_watched_feed *feed)
 {
     struct fc_feed_stamp current;
