@@ -41,8 +41,10 @@ static void poll_keys(struct fc_private_views *views)
     fc_view_pool_check_directories(views);
 }
 
-/* Returns the view to work on next, or NULL. Views take turns, but one that a reader waits for
- * jumps the queue. `*index` is set to the view whose turn it is. */
+/* Returns the view to work on next, or NULL if none has work that is due. The views are served
+ * round-robin from `views->turn`, and `*index` is set to the position of the first that has work.
+ * That view is normally the result. However, a view that a reader waits for jumps the queue: it is
+ * returned instead, while `*index` still refers to the view that it overtook. */
 static struct fc_private_view *next_view(const struct fc_private_views *views, uint64_t now_us,
                                          size_t *index)
 {

@@ -248,6 +248,8 @@ static enum fc_err update_view(struct fc_private_views *views, struct fc_private
     return err;
 }
 
+/* Deletes a damaged view's files and forgets its progress, so that the next update builds it from
+ * scratch. */
 static enum fc_err reset_damaged_view(struct fc_private_views *views, struct fc_private_view *view)
 {
     view->ready = false;
@@ -283,15 +285,18 @@ enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_vie
         err = reset_damaged_view(views, view);
     else
         err = update_view(views, view, deadline_us);
-    if (err == FC_E_MAP_FULL) /* LMDB's map has now grown, and the next update tries again */
+    /* The store's LMDB map was full and has now grown, so the next update tries again. */
+    if (err == FC_E_MAP_FULL)
         return FC_OK;
-    if (err == FC_E_AGAIN) /* readers must leave first */
+    /* Readers still use the damaged view, so its files cannot be deleted yet. */
+    if (err == FC_E_AGAIN)
         return err;
 
     if (fc_view_error_is_damage(err)) {
         view->damaged = true;
-        /* The first time, the next update rebuilds the view. It is a failure only if that did not
-         * help. */
+        /* The next update rebuilds the view, so the first damage is not reported. It is only noted
+         * in `failure`, which stays set until the view has caught up. Damage that recurs before
+         * then is reported below. */
         if (view->failure == FC_OK) {
             view->failure = err;
             return FC_OK;
