@@ -338,8 +338,10 @@ static bool is_being_harvested(const char *path)
     return marked;
 }
 
-/* A harvest is stored as a failure when it starts, in case it crashes. If it is still running, that
- * failure is not counted. */
+/* Reads state.json, and finds out whether a harvest is running. A harvest counts itself as a
+ * failure when it starts, so that a crash is on record. If the file shows a start without an end,
+ * the harvest has either crashed or is still running, and its lock file tells which. For a running
+ * harvest, the provisional failure is subtracted again. */
 static enum fc_err read_current_state(const struct fc_home *home, struct fc_source *source)
 {
     enum fc_err err = read_state(home, source);

@@ -87,8 +87,12 @@ enum fc_restore_risk {
     FC_RISKS_ALL = 7,
 };
 
-/* The state of a restored source, which is checked for the risks above, and may be paused because
- * of them. All zero if the settings are not from a backup, or have been checked. */
+/* The state of a source that was restored from a backup. Such a source is checked for the risks
+ * above, and may be paused because of them. An operator who then resumes the source accepts the
+ * risks that were given as the reason for the pause. Both sets of risks are masks of enum
+ * fc_restore_risk.
+ *
+ * The struct is all zero if the settings are not from a backup, or have been checked. */
 struct fc_source_restored {
     bool needs_check;
     bool resumes_itself;     /* it is paused only until a harvest has found no risk */
