@@ -57,8 +57,10 @@ static void compare_as_text(const char *path, const struct fc_json_value *archiv
     fc_buf_finish(&texts[1]);
 }
 
-/* Compares objects member by member, and arrays of equal length item by item. The recursion is no
- * deeper than the rerun's summary. */
+/* Compares objects member by member, arrays of equal length item by item, and anything else as
+ * text. `path` names the value, as in "measures.cpu_us". An array item appears in the path under
+ * its member "name" if it has one, and otherwise under its index. The recursion is no deeper than
+ * the rerun's summary. */
 static void compare_values(const char *path, /* NOLINT(*recursion) */
                            const struct fc_json_value *archived, const struct fc_json_value *rerun,
                            struct fc_buf *out)

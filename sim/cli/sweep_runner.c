@@ -20,7 +20,7 @@ struct runner {
     const struct fc_sweep *sweep;
     const struct fc_cli_choice *choice;
     const struct fc_sweep_options *options;
-    bool *resumed;  /* by run number */
+    bool *resumed;  /* by run number: --resume found the run in the files */
     uint32_t *jobs; /* the numbers of the runs to do */
     /* `finished` counts the runs with a summary, including resumed ones, and `failed` those of them
      * that failed a check. `last_resumed` is the number of the last run that was found in the
@@ -50,7 +50,9 @@ static void add_member(struct fc_buf *line, const char *name, struct fc_span val
 
 /* -- one run, in a worker --------------------------------------------------------------------- */
 
-/* Writes the summary's line, then the per-node table with its header. */
+/* Sends a run's results to the parent: the summary's line, and then the run's part of the per-node
+ * table with its header. The summary first gains the member "sweep", which places the run in its
+ * sweep. The whole message is assembled in `job->summary`. */
 static bool send_results(const struct runner *runner, const struct fc_sweep_run *run,
                          struct fc_scenario *scenario, struct fc_job *job, FILE *out)
 {
@@ -113,7 +115,7 @@ static int run_in_worker(void *ctx, uint32_t index, FILE *out)
     struct fc_cli_choice choice = *runner->choice;
     struct fc_sweep_run run;
     struct fc_scenario scenario;
-    /* only looks up the run's seed and values */
+    /* Despite its name, fc_sweep_run only looks up the run's seed and varied values. */
     fc_sweep_run(runner->sweep, runner->jobs[index], &run);
     if (!fc_sweep_scenario(runner->sweep, &run, &scenario))
         return FC_EXIT_USAGE;
