@@ -43,8 +43,10 @@ static double round_number(int index)
     return leads[lead] * pow(10, decade);
 }
 
-/* `first`, `last` and `step` are indices of round_number, which has three per decade. Up to three
- * decades get all these ticks. Wider ranges get only powers of ten, and at most about ten. */
+/* Chooses ticks from the sequence of round_number, which has three numbers per decade. `first`,
+ * `last` and `step` are indices into that sequence. A range of up to three decades gets every
+ * number: 3 to 40 gives 2, 5, 10, 20 and 50. A wider range gets only powers of ten, and at most
+ * about ten of them. */
 static struct fc_axis log_axis(double min, double max)
 {
     int first = 3 * (int)floor(log10(min) + tolerance),

@@ -380,9 +380,10 @@ static bool collect_points(struct panel *panel)
     return true;
 }
 
-/* Replaces the names of the lines by those of --line-label. The user gives either one label for
- * each line of the whole figure (`all`), or one for each line of a panel, which then apply to every
- * panel. */
+/* Replaces the names of the panel's lines with those of --line-label. `all` has the original names
+ * of the lines in all panels. If the user gave one label for each name in `all`, a line takes the
+ * label at its position there. Otherwise the user must give one label for each line of a panel, and
+ * every panel uses the same labels. */
 static bool label_lines(struct panel *panel, const struct fc_strings *all)
 {
     const struct fc_figure_spec *spec = &panel->spec;
@@ -596,6 +597,10 @@ static struct fc_figure_spec panel_spec(const struct fc_figure_spec *spec, uint3
     return panel;
 }
 
+/* Draws the panels, and saves the SVG and CSV files. This takes two passes. The first collects the
+ * original names of all panels' lines in `lines`, against which the labels of --line-label are
+ * matched. The second renames each panel's lines, collects their final names in `legend`, and draws
+ * the panel. Both passes set the panels' `styles`, but only those of the second are used. */
 static bool write_panels(const struct fc_figure_spec *spec, struct panel *panels, uint32_t count)
 {
     char keys[TEXT_SIZE] = "", title[TEXT_SIZE] = "";
@@ -603,8 +608,7 @@ static bool write_panels(const struct fc_figure_spec *spec, struct panel *panels
     struct fc_plot_sheet sheet = {0};
     struct fc_buf csv = {0};
     bool ok = true;
-    /* `lines` collects the lines' original names, and `legend` those after --line-label is
-     * applied. */
+
     for (uint32_t i = 0; ok && i < count; i++)
         ok = add_lines(&panels[i], &lines);
     for (uint32_t i = 0; ok && i < count; i++) {

@@ -68,6 +68,8 @@ static void put_text(struct fc_buf *out, double x, double y, const char *anchor,
     fc_buf_text(out, "</text>\n");
 }
 
+/* Draws a straight line from (x, y) to (x + dx, y + dy). A grid line is `faint`; axes and ticks are
+ * black. */
 static void put_segment(struct fc_buf *out, double x, double y, double dx, double dy, bool faint)
 {
     fc_buf_format(out, "<path d=\"M%.1f %.1fl%.1f %.1f\" stroke=\"%s\" stroke-width=\"0.8\"/>\n", x,

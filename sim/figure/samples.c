@@ -12,12 +12,14 @@
 struct reader {
     const struct fc_figure_spec *spec;
     struct fc_samples *samples;
-    struct fc_strings settings; /* a text for each sample, to find it by */
+    /* The text that identifies each sample, at the sample's index: see find_or_add_sample. */
+    struct fc_strings settings;
     /* which runs of each sweep were read, to detect gaps and duplicates */
     struct fc_sweep_coverage coverage;
     struct fc_warnings warnings;
-    bool known[FC_FIGURE_OPTIONS_MAX]; /* some run has the measure, if only as null */
-    uint32_t failures;                 /* runs that violated an invariant */
+    /* For each measure, whether any run's summary has it, even with the value null. */
+    bool known[FC_FIGURE_OPTIONS_MAX];
+    uint32_t failures; /* runs that violated an invariant */
 };
 
 static const char *value_of(const struct fc_json_value *set, const char *scenario, const char *key)
