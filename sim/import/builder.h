@@ -95,6 +95,9 @@ struct fc_raw_node {
     double latitude, longitude;      /* NAN: none */
 };
 
+/* An edge as the file gave it. A value with its own unit, such as "10 ms", is converted to the base
+ * unit at once. A plain number is kept as it is until fc_import_convert_units has chosen a unit for
+ * its attribute. */
 struct fc_raw_edge {
     uint32_t from, to;               /* indexes into the builder's `nodes` */
     double value[FC_MEASURES];       /* indexed by role; NAN if absent */
@@ -236,8 +239,10 @@ void fc_import_read_edge_list(struct fc_builder *builder, struct fc_span text,
 FC_MUST_USE enum fc_err fc_input_read(const char *path, struct fc_buf *out,
                                       struct fc_topology_fault *error);
 
-/* Returns the bytes as UTF-8, which may be stored in `scratch`; XML that declares a legacy encoding
- * is left to its parser. Fails the builder if the bytes are not text. */
+/* Returns the bytes as UTF-8; XML that declares a legacy encoding is left to its parser. The result
+ * points into `bytes`, or into `scratch[0]` if it was converted from UTF-16, or into `scratch[1]`
+ * if it was converted from Windows-1252. The caller finishes both buffers. Fails the builder if the
+ * bytes are not text. */
 struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
                              struct fc_buf scratch[2]);
 

@@ -199,6 +199,7 @@ static bool is_separator_of(struct fc_span text, const char *separator, bool rar
         /* Advance the other reader to the same line. */
         while (words.line < fields.line && fc_delimited_next_row(&words))
             continue;
+        /* A separator at the very end, as in "a,", does not count as splitting the row. */
         bool is_split = fields.count > 2 || (fields.count == 2 && fields.fields[1].len > 0);
         if (!is_split && words.count == 1 && !rare)
             continue;

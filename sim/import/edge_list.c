@@ -182,8 +182,10 @@ static void read_comment_header(struct fc_builder *builder, const struct fc_deli
     fc_delimited_finish(&header);
 }
 
-/* Whether the first row holds the numbers of nodes and edges. Small files are left alone, since an
- * edge could match by chance. */
+/* Some edge lists begin with a row that holds the numbers of nodes and edges, such as "100 250".
+ * Returns true, and adds a note, if the second number equals the number of rows that follow.
+ * Numbers below 10 are not considered, because a real edge could match by chance. Fails the builder
+ * if the file turns out to be in the Inet format. */
 static bool check_for_counts_row(struct fc_builder *builder,
                                  const struct fc_delimited_reader *first)
 {
