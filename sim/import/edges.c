@@ -61,8 +61,10 @@ static void merge_directions(double *into, const double *reverse, struct counts 
     }
 }
 
-/* Merges the edges between two nodes into the first, and turns the others into loops, which
- * merge_all removes. */
+/* Merges all edges between two nodes into the first. Edges in the same direction as the first are
+ * merged into it as parallel edges. Those in the opposite direction are merged likewise into
+ * `reverse`, and the two directions are combined at the end. Every edge but the first is turned
+ * into a loop, which merge_all removes. */
 static void merge_node_pair(struct fc_builder *builder, const struct edge_key *keys, size_t count,
                             struct counts *counts)
 {

@@ -51,6 +51,9 @@ static struct shape find_shape(struct fc_span text, const char *separator)
     size_t first_row_fields = 0, widest = 0;
     if (fc_delimited_next_row(&first_row) && fc_delimited_next_row(&table))
         first_row_fields = first_row.count;
+
+    /* `first_row_label` is the number in the first field of the second row. If the first row turns
+     * out to be a header, that is the label of the first row of values. */
     double value, first_row_label = 0;
     for (size_t i = 1; i < first_row_fields; i++)
         shape.header |= !parse_cell(&first_row, i, &value);
@@ -68,9 +71,10 @@ static struct shape find_shape(struct fc_span text, const char *separator)
     }
 
     bool square = shape.rows + 1 == first_row_fields;
-    /* A header whose names are all numbers has not been noticed so far. In such a table, the first
-     * column repeats the first row, but so it does in any symmetric matrix. Therefore also require
-     * a word in the corner, or else an empty corner and labels that start at 0 or 1. */
+    /* Detect a header whose names are all numbers, as in these three rows: ",0,1", "0,0,9" and
+     * "1,9,0". Its first column repeats its first row, but that is also true of a symmetric matrix
+     * without a header. So the corner must also hold a word, or else be empty while the labels
+     * start at 0 or 1. */
     if (square && column_repeats_row &&
         (!parse_cell(&first_row, 0, &value) ||
          (first_row.fields[0].len == 0 && first_row_label <= 1)))
