@@ -121,6 +121,8 @@ static void collect_unitless_stats(struct fc_builder *builder, struct unitless_s
     }
 }
 
+/* Guesses the unit of an attribute's plain numbers from their range, and returns its size in base
+ * units. A note tells the user about the guess. */
 static double guess_unit(struct fc_builder *builder, const struct fc_attribute *attribute,
                          const struct unitless_stats *stats)
 {

@@ -5,6 +5,7 @@
 static uint32_t link_to(const struct fc_light_node *node, uint32_t peer_node)
 {
     const struct fc_light_peer *peer = fc_light_peer_find(node, peer_node);
+    /* `link` has the handles of both links, and `current` selects the one in use. */
     return peer ? peer->link[peer->current] : 0;
 }
 
@@ -22,8 +23,10 @@ bool fc_light_send_packet(struct fc_light_node *node, uint32_t peer,
         return false;
 
     uint32_t delta = class == FC_LIGHT_PAYLOAD ? header->message : FC_LIGHT_NONE;
+    /* fc_light_passes asks whether the node lets the packet out. A dishonest node may drop it,
+     * while its module believes that it was sent. */
     if (!fc_light_passes(node, peer, (struct fc_light_sending){.delta = delta}))
-        return true; /* a dishonest node dropped it, unknown to its module */
+        return true;
     enum fc_err err =
         fc_network_send_as(light->network, from, link, fc_buf_span(&light->message), header->size);
     return fc_light_count_sent(node, peer, class, header->size, err);
