@@ -83,9 +83,9 @@ static enum fc_err contested_or(struct fc_replica *replica, const struct fc_reco
     return err == FC_E_MISSING ? otherwise : err;
 }
 
-/* For a feed that is not stored, only the very first head can be applied as a delta: a later
- * incarnation's first head builds on entries that are not here. An incarnation starts after the
- * sequence number `floor`. */
+/* Decides on a head of a feed that this node does not store. Only the very first head of the first
+ * incarnation can be applied as a delta; its sequence number is the certificate's `floor` plus 1.
+ * Any other head builds on entries that are not here, so it needs a sync. */
 static enum fc_err relate_to_empty_feed(const struct fc_replica *replica,
                                         const struct fc_head *head)
 {
@@ -123,9 +123,11 @@ enum fc_err fc_replica_relate(struct fc_replica *replica, const struct fc_record
     return head->version == held->version + 1 ? FC_OK : FC_E_GAP;
 }
 
-/* Whether this node has no usable copy of the head's incarnation; a feed is `aside` if it is hidden
- * because its head is no longer valid. Such a node accepts a contested feed as it finds it: nodes
- * agree that it is contested, not on its content. */
+/* Whether this node has no usable copy of the head's incarnation. `row` is NULL if the feed is not
+ * stored, and a feed is `aside` if it is hidden because its head is no longer valid.
+ *
+ * A node without a copy accepts whichever branch of a forked feed it is offered. Nodes must agree
+ * that the feed is contested, but need not agree on its content. */
 static bool is_new_to_feed(const struct fc_replica_row *row, const struct fc_head *head)
 {
     return !row || row->feed.damaged || row->feed.aside ||
@@ -172,8 +174,9 @@ enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record 
     if (row && !row->feed.damaged && fc_hash_eq(&row->feed.head_hash, &record->hash))
         return FC_E_KNOWN;
 
-    /* Two exceptions to the ledger's refusal: the head that a freeze names, and a contested feed
-     * that this node has no usable copy of. */
+    /* The ledger's refusal is overridden in two cases. The head that a revocation names is accepted
+     * even if it is stale or contested. Any other head of a contested feed is accepted if this node
+     * has no usable copy of that feed. */
     struct fc_freeze freeze;
     bool frozen =
         fc_frozen_by(replica->ledger, &head->participant, row ? row->feed.version : 0, &freeze);

@@ -55,6 +55,7 @@ static enum fc_err is_marked(struct fc_replica *replica, const char mark[5], uin
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* Sets the drop mark, so that the generation's rows will be purged. */
 enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t generation)
 {
     replica->removals.count++;
@@ -66,6 +67,7 @@ enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t gene
     return FC_OBSERVE(replica, dropped, generation);
 }
 
+/* Removes the drop mark, so that the generation's rows stay. */
 enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t generation)
 {
     enum fc_err err = mark_del(replica, mark_drop, generation);
@@ -98,6 +100,8 @@ static enum fc_err derive_generation(struct fc_replica *replica, const struct fc
     return FC_OK;
 }
 
+/* Allocates a number for a new copy of the participant's feed. The generation counts as dropped
+ * until fc_replica_generation_keep is called. */
 enum fc_err fc_replica_generation_new(struct fc_replica *replica, const struct fc_hash *participant,
                                       uint32_t *generation)
 {

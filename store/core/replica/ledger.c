@@ -84,6 +84,7 @@ static enum fc_err restore_pins(struct fc_ledger *ledger, struct fc_txn *txn)
     return fc_kv_scan_end(&scan);
 }
 
+/* Builds a new ledger from the stored records and pins. The caller destroys `*out`. */
 enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *txn,
                                    struct fc_verifier verifier, struct fc_ledger **out)
 {
@@ -206,6 +207,7 @@ static enum fc_err rebuild_ledger(struct fc_replica *replica, struct fc_txn *txn
     return err;
 }
 
+/* Replaces the replica's ledger with one that matches the store as `txn` sees it. */
 enum fc_err fc_replica_ledger_reload(struct fc_replica *replica, struct fc_txn *txn)
 {
     struct fc_ledger *ledger = NULL;

@@ -87,6 +87,8 @@ static enum fc_err erase_if_ended(struct fc_replica *replica, uint32_t generatio
     return fc_replica_generation_annotate(replica, generation, (struct fc_span){0});
 }
 
+/* Stores the progress of each resumable load. If a saved load has ended or can no longer be
+ * resumed, its stored progress is erased, so that a restart does not bring the load back. */
 enum fc_err fc_load_write_saved(struct fc_replica *replica)
 {
     enum fc_err err = FC_OK;
@@ -170,7 +172,7 @@ static enum fc_err restore_load(struct fc_replica *replica, uint32_t generation,
 enum fc_err fc_load_restore_all(struct fc_replica *replica)
 {
     assert(!replica->txn);
-    enum fc_err err = fc_kv_begin(replica->kv, false, &replica->txn);
+    enum fc_err err = fc_kv_begin(replica->kv, false, &replica->txn); /* read-only */
     if (err != FC_OK)
         return err;
     err = fc_replica_generations_annotated(replica, restore_load);

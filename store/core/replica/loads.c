@@ -5,6 +5,7 @@
 
 #include "store/core/replica/load_priv.h"
 
+/* Tells the observer that a full sync has stopped for now. The load itself does not change. */
 void fc_load_pause(struct fc_load *load)
 {
     if (load->staged && load->replica->observer)
@@ -39,6 +40,8 @@ void fc_load_transaction_ended(struct fc_replica *replica, bool committed)
     }
 }
 
+/* Returns the feed of the first load at or after `*cursor` that is staged and not lost, and moves
+ * the cursor past that load. Returns NULL at the end of the list. */
 const struct fc_feed *fc_load_next_staged(struct fc_load **cursor)
 {
     struct fc_load *load = *cursor;

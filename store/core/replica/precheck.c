@@ -20,6 +20,8 @@ struct job {
 struct fc_precheck {
     struct fc_thread_pool *pool;
     struct job *jobs;
+    /* Of the `count` jobs, the first `submitted` were given to the pool, and the results of the
+     * first `taken` were returned to the caller. */
     size_t count, cap, submitted, taken;
     atomic_bool cancelled;
 };
@@ -67,8 +69,8 @@ static bool add_job(struct fc_precheck *list, struct job job)
     return true;
 }
 
-/* Takes ownership of the list's jobs. Frees them and returns NULL if the list is not `usable` or
- * cannot be run in parallel. */
+/* Moves `list` to the heap, and submits its first jobs to the thread pool that fc_workers_call
+ * returns. If the list is not `usable` or there is no pool, frees the jobs and returns NULL. */
 static struct fc_precheck *start_jobs(struct fc_replica *replica, struct fc_precheck *list,
                                       bool usable)
 {
