@@ -23,7 +23,7 @@ enum fc_err fc_removals_load(struct fc_replica *replica)
     struct mark mark = current_mark(replica);
     struct fc_span row;
     struct fc_txn *txn;
-    enum fc_err err = fc_kv_begin(replica->kv, false, &txn);
+    enum fc_err err = fc_kv_begin(replica->kv, false, &txn); /* read-only */
     if (err != FC_OK)
         return err;
     err = fc_kv_get(txn, FC_TABLE_META, fc_span_str(key_scrubbed), &row);

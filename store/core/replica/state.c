@@ -101,6 +101,8 @@ void fc_replica_finish(struct fc_replica *replica)
     fc_buf_finish(&replica->frame);
 }
 
+/* Returns the number of the commit that a reader's snapshot shows, or 0 for the writer's
+ * replica. */
 uint64_t fc_replica_commit_number(const struct fc_replica *replica)
 {
     return replica->at_commit ? fc_kv_txn_number(replica->txn) : 0;
@@ -111,11 +113,13 @@ struct fc_cache_budget *fc_replica_budget(const struct fc_replica *replica)
     return replica->budget;
 }
 
+/* Returns the data that was attached with fc_replica_keep, or NULL. */
 void *fc_replica_kept(const struct fc_replica *replica)
 {
     return replica->kept.data;
 }
 
+/* Attaches the caller's data to the replica, and destroys any that was attached before. */
 void fc_replica_keep(struct fc_replica *replica, void *kept, void (*destroy)(void *kept))
 {
     fc_replica_guest_destroy(&replica->kept);
@@ -150,7 +154,7 @@ enum fc_err fc_replica_read_begin(struct fc_replica *replica, struct fc_replica_
     if (read->txn)
         return FC_OK;
     read->own = true;
-    return fc_kv_begin(replica->kv, false, &read->txn);
+    return fc_kv_begin(replica->kv, false, &read->txn); /* read-only */
 }
 
 void fc_replica_read_end(struct fc_replica_read *read)

@@ -1,6 +1,10 @@
 /* A replica's state in memory, and read transactions on it. This is for the other layers of the
  * store, which keep their own tables in the replica's transactions. Everything above the store uses
- * replica.h. */
+ * replica.h.
+ *
+ * Besides the store and the ledger, the state has caches, the catch-ups in progress, and slots for
+ * the data of higher layers, such as the search index. The thread that writes has one such state,
+ * and each reading thread has its own. */
 #ifndef FC_STORE_CORE_REPLICA_STATE_H
 #define FC_STORE_CORE_REPLICA_STATE_H
 
@@ -39,11 +43,15 @@ struct fc_replica {
      * `source`, and borrows that replica's ledger (store/derived/views/derived.h). */
     bool derived;
     struct fc_replica *source; /* NULL unless the replica is derived */
-    uint64_t side_changes;     /* counts changes of records and contents that came without a head */
+    /* Counts the changes of records and contents that came without a head. The feeds' versions do
+     * not show these changes, so derived data watches this counter. */
+    uint64_t side_changes;
     /* Counts the batches in which store/derived/offers changed the evidence that it derives for
      * offers. */
     uint64_t evidence_changes;
-    bool ledger_noted;      /* table META has a row with the ledger's id */
+    /* Table META has a row with the ledger's id, by which a simulated replica finds a shared copy
+     * of its ledger. */
+    bool ledger_noted;
     struct fc_codec *codec; /* compressor, created on first use; unused if `shared` is set */
     struct fc_replica_state state;
 
@@ -52,8 +60,9 @@ struct fc_replica {
     /* Whether `state`, the ledger or table LOCAL has changed since the last commit. */
     bool state_changed, ledger_changed, local_changed;
 
-    /* Cached totals over all feeds (digest.c). `heads_known` says that `heads`, `missing` and the
-     * digest's counts are valid, and `digest_known` that its hash is. */
+    /* The digest summarises the replica, so that two peers can see whether they differ. It and the
+     * totals over all feeds are cached here (digest.c). `heads_known` says that `heads`, `missing`
+     * and the digest's counts are valid. `digest_known` says that the digest's hash is valid. */
     bool heads_known;
     bool digest_known;
     struct fc_heads_sum heads; /* the sum of the hashes of the feeds' heads */
@@ -85,9 +94,11 @@ struct fc_replica {
     struct fc_replica_guest kept;        /* the caller's data (fc_replica_keep) */
     struct fc_replica_guest worker_pool; /* the thread pool of workers.c */
 
-    bool alone;        /* uses no worker threads, as in a simulation */
-    bool at_commit;    /* a reader's replica: `txn` is a read-only snapshot */
-    bool index_forget; /* the next commit must invalidate the unmaintained search index */
+    bool alone;     /* uses no worker threads, as in a simulation */
+    bool at_commit; /* a reader's replica: `txn` is a read-only snapshot */
+    /* The replica was opened without an observer, so the next commit must mark the stored search
+     * index as out of date. */
+    bool index_forget;
     struct fc_buf row, old, plain, frame; /* scratch, each used by one function at a time */
 };
 

@@ -53,9 +53,9 @@ static bool is_later(const struct fc_privacy_on *a, const struct fc_privacy_on *
     return a->version != b->version ? a->version > b->version : a->serial > b->serial;
 }
 
-/* Whether the "off" rule in force overrides this "on" rule: by a higher serial or, if the "on" rule
- * is not in force, by a later charter. Retired governors can sign the highest serial, but only
- * under their own charter. */
+/* Whether the "off" rule in force overrides this "on" rule. Normally the higher serial number wins.
+ * But retired governors could sign an "on" rule with the highest possible serial, under their old
+ * charter. So an "on" rule that is not in force also loses to an "off" rule of a later charter. */
 static bool is_outranked(const struct scan *scan, const struct fc_privacy_on *on, bool in_force)
 {
     return scan->off_serial > on->serial ||
@@ -74,6 +74,8 @@ static enum fc_err visit_rule(void *ctx, const struct fc_held *held, uint64_t se
     const struct fc_privacy_on on = {
         held->record.hash, fc_ledger_chain_version(scan->ledger, &held->takedown.charter), serial};
     const bool in_force = fc_ledger_in_force(scan->ledger, &on.record);
+    /* Ignore a rule that is not in force if the node has found the federation public under a later
+     * charter. */
     const bool ignored = !in_force && on.version < scan->memory->public_version;
 
     /* If the remembered rule's hash is unknown, any "on" rule with at least its serial stands for
@@ -115,7 +117,8 @@ struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
     /* The 0 selects all serial numbers. The call cannot fail, because visit_rule never does. */
     (void)!fc_ledger_each_section(ledger, federation, &name, 0, visit_rule, &scan);
 
-    /* The ledger has lost the rule that this node obeyed last. */
+    /* The ledger has lost the rule that this node obeyed last. Treat it like a stored rule that is
+     * not in force. */
     if (memory->on.serial > 0 && !scan.found_remembered) {
         result->by_memory = !is_outranked(&scan, &memory->on, false);
         result->on |= result->by_memory;

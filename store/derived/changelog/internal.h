@@ -54,18 +54,21 @@ FC_MUST_USE enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activ
  * after a restore or a repair. */
 struct fc_activity_mark {
     uint64_t epoch, arrival;     /* how far the arrival log has been read */
-    uint64_t last_us;            /* of the last activity */
+    uint64_t last_us;            /* the time of the last activity */
     uint64_t activities_in_part; /* activities logged in the last part */
     uint64_t parts_in_volume;    /* parts of the last volume */
-    uint64_t deletions;          /* currently retained */
+    uint64_t deletions;          /* the number of deletions in the log */
     /* If there are too many deletions, the oldest are dropped before their year is over. This is
      * the time of the last one that was dropped in this way, or 0. */
     uint64_t forgotten_us;
     /* How many takedowns this node's operator had made when the writer last checked. */
     uint64_t takedowns;
-    uint64_t reviewed_ms; /* when the daily review and sweep were last scheduled */
-    bool needs_review;    /* all feeds must be checked for unlogged changes */
-    bool needs_sweep;     /* all logged keys must be checked for vanished entries */
+    /* The writer has two scans for changes that the arrival log does not show. A "review" checks
+     * all feeds, and a "sweep" checks all logged keys. Both run daily, and this is when that daily
+     * run was last scheduled. */
+    uint64_t reviewed_ms;
+    bool needs_review; /* a review is due or under way */
+    bool needs_sweep;  /* a sweep is due or under way */
 };
 
 /* Write access to the log for one transaction. */
@@ -89,7 +92,7 @@ FC_MUST_USE enum fc_err fc_activity_mark_write(struct fc_activity_log *log);
 /* The last activity logged for a key. */
 struct fc_activity_last {
     struct fc_activity activity;
-    bool shared; /* other participants have, or had, an entry under it too */
+    bool shared; /* other participants have, or had, an entry with this key */
 };
 
 /* Reads a key's last activity, whose `key` points into `storage`. Fails like
