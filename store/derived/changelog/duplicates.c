@@ -43,7 +43,8 @@ static enum fc_err load_activity(struct fc_txn *txn, struct fc_buf *storage,
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
-/* The time row of the activity that this one replaces stays until it expires; readers skip it. */
+/* Writes the activity's 'D' and 'T' rows. If it replaces an earlier activity, the earlier 'T' row
+ * stays until it expires, and readers skip it. */
 enum fc_err fc_duplicate_put(struct fc_activity_log *log, const struct fc_activity *activity)
 {
     const struct fc_activity_key key = row_key(activity);
@@ -121,8 +122,12 @@ enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *k
     return err == FC_OK && !found ? FC_E_MISSING : err;
 }
 
-/* Advances `*time_us` to the next 'T' row, or to UINT64_MAX at the end, and reads the activity that
- * the row points to. If the activity has a different time, the row is outdated. */
+/* Finds the first 'T' row after `*time_us`, and sets `*time_us` to that row's time, or to
+ * UINT64_MAX at the end. Then reads into `activity` the 'D' row that it points to.
+ *
+ * The 'T' row is outdated if `activity->time_us` differs from `*time_us`. Either a newer activity
+ * has replaced the 'D' row, or that row is gone, in which case the activity's time is
+ * UINT64_MAX. */
 static enum fc_err read_next_time_row(struct fc_txn *txn, uint64_t *time_us, struct fc_buf *storage,
                                       struct fc_activity *activity)
 {
@@ -168,6 +173,7 @@ enum fc_err fc_duplicate_expire(struct fc_activity_log *log, uint32_t max)
         const struct fc_activity_key key = row_key(&activity);
         const struct fc_activity_key time = fc_activity_time_key('T', time_us);
         err = fc_kv_del(txn, FC_TABLE_LOCAL, fc_activity_key_span(&time));
+        /* An entry that still exists keeps its 'D' row, with which its next change is compared. */
         if (err == FC_OK && activity.time_us == time_us && activity.kind == FC_ACTIVITY_DELETE)
             err = fc_kv_del(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
     }

@@ -78,6 +78,8 @@ static enum fc_err record_receipt_once(struct fc_activity_log *log, struct fc_sp
     return fc_activity_row_write(log, key, received_members, &received);
 }
 
+/* Reads the next batch of arrivals, and stores the current time for each decision among them. Sets
+ * `*more` if arrivals remain. */
 enum fc_err fc_received_record_batch(struct fc_activity_log *log, uint64_t *caught_up_us,
                                      bool *more)
 {

@@ -9,33 +9,45 @@
 /* The writer's position, which the caller keeps in memory between batches. Zero it to start. If it
  * is lost, some work is repeated.
  *
- * The writer follows the arrivals, the replica's numbered list of accepted records, and reads each
- * feed that they change. To catch other changes, it sometimes scans all feeds (a review) and all
- * keys in the log (a sweep). */
+ * The writer has five tasks, each of which may take several batches:
+ *
+ * 1. It follows the arrivals, the replica's numbered list of accepted records. For each feed that
+ * an arrival changes, it reads the entries and logs what has changed.
+ * 2. An occasional "review" visits all feeds, and reads those that changed without an arrival.
+ * 3. An occasional "sweep" visits all keys in the log, to find entries that vanished without a
+ * deletion.
+ * 4. It rechecks the "awaited" entries, whose content was missing or taken down when it read them.
+ * 5. It records when each decision of the governors was received (received.h). */
 struct fc_changelog_position {
-    /* A feed is read either in full, or incrementally: first its puts, then its deletions. */
+    /* The members from `phase` to `key_hash` describe the one feed that is being read, for an
+     * arrival or for the review. The writer reads either all its entries, or only its changes:
+     * first the puts, and then the deletions. */
     enum {
         FC_CHANGELOG_IDLE,
         FC_CHANGELOG_ALL_ENTRIES,
         FC_CHANGELOG_PUTS,
         FC_CHANGELOG_DELETES
     } phase;
-    struct fc_hash participant; /* of the feed being read */
-    uint64_t arrival;           /* the arrival that triggered the read, or 0 in a full scan */
-    uint32_t generation;        /* the feed's generation when the read began */
-    /* `version` is the feed's version when the read began. An incremental read covers the changes
+    struct fc_hash participant; /* the feed's owner */
+    uint64_t arrival;           /* the index of the arrival that caused the read; 0 in a review */
+    uint32_t generation;        /* identifies the stored copy of the feed that is being read */
+    /* `version` is the feed's version when the read began. If only changes are read, they are those
      * after version `since`. */
     fc_version version, since;
-    /* Encodes whether the participant was revoked when the read began, and after which version. If
-     * this changes, the whole feed is read again. */
+    /* Says which versions of the feed were visible when the read began: 0 for all, 1 for none, and
+     * N + 2 if a revocation made N the last valid version. The number is only compared. If it
+     * differs at the next read, all entries are read again. */
     uint64_t standing;
-    fc_version entry_version; /* with `key_hash`, the last entry examined */
+    /* The read resumes after the entry with this version and key hash. */
+    fc_version entry_version;
     struct fc_hash key_hash;
-    struct fc_hash reviewed; /* the last participant in the scan of all feeds */
-    struct fc_hash swept;    /* the last key hash in the scan of all logged keys */
-    /* The participant and key hash of the last entry that was rechecked for missing content. */
+
+    struct fc_hash reviewed; /* the review resumes after this participant */
+    struct fc_hash swept;    /* the sweep resumes after this key hash */
+    /* The recheck resumes after the entry whose participant is `awaited[0]` and whose key hash is
+     * `awaited[1]`. */
     struct fc_hash awaited[2];
-    uint64_t received_us; /* when the times of receipt (received.h) were last up to date */
+    uint64_t received_us; /* when all decisions last had their time of receipt, or 0 */
 };
 
 /* Processes up to about `entries_max` entries, and sets `*more` if work remains. Needs the write
