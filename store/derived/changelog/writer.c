@@ -80,7 +80,9 @@ struct successor {
     struct fc_activity_last *next;
 };
 
-/* Visits the holders of a key, and stops with FC_E_AGAIN at the first whose entry is shown. */
+/* Called for each participant that has an entry with the key. At the first other participant whose
+ * entry is shown, turns `successor->next` into an update to that entry, and stops the iteration
+ * with FC_E_AGAIN. */
 static enum fc_err find_successor(void *ctx, const struct fc_hash *participant,
                                   const struct fc_entry *entry)
 {
@@ -94,8 +96,9 @@ static enum fc_err find_successor(void *ctx, const struct fc_hash *participant,
     return FC_E_AGAIN;
 }
 
-/* The entry that represented a key is gone: another participant's entry under that key replaces it,
- * if there is one. */
+/* Logs that the entry which represented a key is gone. `before` is the key's last activity. If
+ * another participant has a visible entry with that key, the log gets an update to that entry.
+ * Otherwise it gets a deletion. */
 static enum fc_err log_removal(struct writer *writer, const struct fc_activity_last *before)
 {
     struct fc_activity_last next = *before;
@@ -179,9 +182,12 @@ static enum fc_err log_main_entry_update(struct writer *writer, const struct fc_
     return fc_activity_append(&writer->log, &next, &before);
 }
 
-/* Parts have no activities of their own. Instead their main entry is updated when a part's content
- * arrives late or is taken down. A takedown is logged only once: the part's 'w' row, which is
- * otherwise empty, gets a value to record that. */
+/* Logs a change of a part. Parts have no activities of their own, so the change appears as an
+ * update of their main entry.
+ *
+ * A part whose content is pending gets an empty 'w' row, and recheck_awaited logs the update when
+ * the content arrives. For a part that is taken down, the update is logged here. Its 'w' row then
+ * gets the value "w", so that later sweeps do not log the same takedown again. */
 static enum fc_err log_part_change(struct writer *writer, const struct fc_hash *participant,
                                    const struct fc_entry *part)
 {
@@ -336,7 +342,8 @@ static enum fc_err save_progress(const struct writer *writer,
                      fc_span(value, sizeof value));
 }
 
-/* Starts reading a feed if it has changed. */
+/* Compares a feed with its state at the last read. If it has changed, sets up `writer->position` so
+ * that continue_feed reads it. Otherwise the phase stays idle. */
 static enum fc_err start_feed(struct writer *writer, const struct fc_hash *participant)
 {
     struct fc_changelog_position *position = writer->position;
@@ -532,7 +539,7 @@ static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
     return err;
 }
 
-/* Starts on the next feed of a full scan. */
+/* Advances the review by one feed, or ends the review after the last feed. */
 static enum fc_err review_next_feed(struct writer *writer)
 {
     uint8_t above[33] = {0}; /* one byte longer than a key: sorts just after it */
@@ -625,7 +632,9 @@ static enum fc_err sweep(struct writer *writer)
     return err;
 }
 
-/* Rechecks entries whose content was missing, a few at a time, round-robin. */
+/* Rechecks some of the entries in the 'w' rows, whose content was pending or withheld. If an entry
+ * is now shown or gone, deletes its row and logs the change. Each call resumes where the last one
+ * stopped, and the call after the last row starts over. */
 static enum fc_err recheck_awaited(struct writer *writer)
 {
     struct fc_hash *participant = &writer->position->awaited[0];

@@ -86,8 +86,10 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
     return err;
 }
 
-/* Returns FC_E_MISSING if the entry is not active, or says nothing about the IRI. An entry that is
- * too large is accepted without its statements, and so is reported as cut. */
+/* Reads document `doc` as a possible target of the link, and watches it for changes. Returns
+ * FC_E_MISSING if the entry is not active, or says nothing about the IRI. An entry that is too
+ * large is accepted without its statements, so that the offer's description is reported as cut
+ * short. */
 static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *layer, uint32_t doc,
                                   struct candidate *out)
 {
@@ -138,13 +140,14 @@ static enum fc_err find_by_key(struct search *search, struct fc_span key, struct
     return err;
 }
 
-/* The entries that have the IRI as their subject. In Gaia-X Tagus, a company's registration number
- * and its terms often have the company as their subject, so such supporting entries count only if
- * there is no other. */
+/* Counts the entries that have the IRI as their subject. Element 0 of each array is for ordinary
+ * entries, and element 1 for supporting ones. In Gaia-X Tagus, a company's registration number and
+ * its terms often have the company as their subject. Such supporting entries therefore count only
+ * if there is no ordinary one. */
 struct tally {
-    struct target last[2]; /* both arrays are indexed by `is_supporting` */
+    struct target last[2]; /* the entry that was counted last */
     uint32_t count[2];
-    bool too_many;
+    bool too_many; /* a lookup reached its limit, so the counts may be incomplete */
 };
 
 static enum fc_err count_in_layer(struct search *search, struct fc_offer_layer *layer,
@@ -179,6 +182,7 @@ static enum fc_err find_by_subject(struct search *search, struct target *out)
                        fc_offer_name_of_subject(search->participant, search->iri));
     for (uint32_t i = 0; i < search->run->layer_count && err == FC_OK; i++)
         err = count_in_layer(search, &search->run->layers[i], &tally);
+    /* Choose among the supporting entries only if there is no ordinary one. */
     const bool supporting = tally.count[false] == 0;
     if (err == FC_OK && tally.count[supporting] == 1 && !tally.too_many)
         *out = tally.last[supporting];
@@ -237,7 +241,7 @@ struct assembler {
     struct fc_offer_run *run;
     struct fc_offer_job *job;
     const struct fc_stored_entry *stored;
-    enum fc_err err;
+    enum fc_err err; /* the first error in find_linked, which cannot return one */
 };
 
 /* The describer's callback for a link. Returns false if the IRI resolves to nothing, or to the
