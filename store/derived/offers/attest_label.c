@@ -78,8 +78,9 @@ static bool concerns_offer(const struct label_check *check, bool trusted)
 
 /* -- what it lists ----------------------------------------------------------------------------- */
 
-/* Sets `*trusted` if the credential is a trusted label or status list. Those need not be listed: a
- * label cannot list itself, nor later labels and lists that are presented with it. */
+/* Sets `*trusted` if the credential is itself a label or a status list, and a trusted issuer signed
+ * it. The label that is being checked need not list such credentials. It cannot list itself, nor
+ * the later labels and lists that are presented with it. */
 static enum fc_err check_is_trusted_evidence(struct label_check *check,
                                              const struct fc_signed_credential *credential,
                                              bool *trusted)
@@ -200,6 +201,8 @@ static enum fc_err check_status(struct label_check *check, const struct fc_label
 
     const struct fc_offer_name name = fc_offer_name_of_list(result->issuer, status->list);
     const enum fc_err err = fc_trust_find_newest_list(check->attester->run, name, &list);
+    /* A bit that is still clear is watched on its own below. If a later list sets it, this offer is
+     * checked before the others that use the list. */
     const struct fc_span bits = status->suspension ? list.suspended : list.revoked;
     fc_offer_job_watch(check->attester->job, name);
     if (err != FC_OK || status->index / 8 >= bits.len)

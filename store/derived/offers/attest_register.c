@@ -34,10 +34,10 @@ static bool agent_is_holder(const struct fc_attester *attester, const struct fc_
     return iri_belongs_to_holder(attester, holder, agent->iri);
 }
 
-/* Whether the holder provides the offer itself. A feed may also contain harvested offers of others,
- * and other nodes cannot tell those by any mark. So every stated provider must be the holder. If
- * there is none, the row must name the offer (`is_named`), or the offer's issuer or key must belong
- * to the holder. */
+/* Whether the holder provides the offer itself. A feed may also contain offers that were harvested
+ * from other providers, and nothing marks them as harvested. So every provider that the offer
+ * states must be the holder. If it states no provider, the row must name the offer (`is_named`), or
+ * the offer's issuer or key must belong to the holder. */
 static bool is_own_offer(const struct fc_attester *attester, bool is_named)
 {
     const struct fc_desc_agents providers = attester->document->about.providers;

@@ -22,6 +22,7 @@ enum fc_err fc_attested_item_key(const struct fc_attested_item *scanned, const c
     struct fc_stored_entry stored = {.key = ""};
     enum fc_err err = FC_OK;
     if (scanned->is_offer)
+        /* 0: no content */
         err = fc_layer_read(scanned->layer, scanned->doc, 0, scanned->arena, &stored);
     *key = stored.key;
     return err;
@@ -66,9 +67,10 @@ static enum fc_err seek_row(struct fc_kv_cursor *cursor, uint32_t *doc, struct f
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Walks the feed's documents and the attestation rows side by side, so that documents without
- * attestations cost no lookup. `scan->position` is the next document's number plus one, as 0 stands
- * for the participant. */
+/* Reports each document in `docs` that has attestations, from the scan's position on. The documents
+ * and the attestation rows are both ordered by number, so they are walked side by side. `attested`
+ * is the number of the next document that has a row, and the documents below it are skipped without
+ * a lookup. */
 static enum fc_err visit_offers(struct slice *slice, const struct fc_docs *docs)
 {
     struct fc_attested_scan *scan = slice->scan;

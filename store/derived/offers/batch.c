@@ -83,8 +83,8 @@ struct turn {
 
 struct queue {
     struct fc_offer_layer *layer;
-    struct fc_buf turns;
-    uint32_t first_round;
+    struct fc_buf turns;  /* an array of struct turn */
+    uint32_t first_round; /* the round at which the set that is being queued starts */
 };
 
 /* Queues up to `share` documents. The newest go first, so that a new entry does not wait for a
@@ -226,6 +226,8 @@ static void deduplicate_watched(struct fc_buf *watched)
     watched->len = (kept < max ? kept : max) * sizeof *names;
 }
 
+/* Runs the job of a visible document. Sets `job->reassembled` if the new supplement differs from
+ * the stored one. */
 static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job *job,
                                    struct fc_arena *arena)
 {
@@ -244,10 +246,12 @@ static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job
     return err;
 }
 
-/* The job of a document that is gone or hidden. It makes the offers that link the entry due. They
- * may know the entry under an earlier document number, so it is the entry's key that is reported as
- * changed. The entry can no longer be read, but its key's name is the first in its stored watch
- * list. */
+/* Runs the job of a document that is gone or hidden: withdraws its evidence, and makes the offers
+ * that link it due.
+ *
+ * Those offers watch the hashed name of the entry's key, so that name is reported as changed. The
+ * document's number would not do, because they may know an earlier one. The key can no longer be
+ * read from the entry, but update_document always puts its name first in the stored watch list. */
 static enum fc_err retire_document(struct fc_offer_run *run, struct fc_offer_job *job,
                                    struct fc_arena *arena)
 {
@@ -285,6 +289,8 @@ static enum fc_err run_job(struct fc_offer_run *run, struct fc_offer_job *job,
 
 /* -- the batch --------------------------------------------------------------------------------- */
 
+/* Runs jobs in the order of `turns`, an array of struct turn, until a limit is reached. Removes
+ * each job's document from the due and urgent sets. */
 static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *run,
                             struct fc_span turns, bool (*should_stop)(void *ctx), void *ctx)
 {

@@ -23,16 +23,19 @@ struct fc_offer_batch {
     /* Once no batch is due, this may hold a status list that no feed carries any more, for the node
      * to publish. */
     struct fc_buf uncarried_list;
-    /* Private: */
+    /* `needs_storing` says that fc_offer_batch_store has something to write, and `facts_changed`
+     * that `facts` differs from the stored row. These members and all below are private. */
     bool needs_storing, facts_changed;
     uint64_t epoch; /* identifies the build of the index that the jobs read */
     /* The sets of documents that track the work (rows.h), as stored and as they are to be
      * stored. */
     struct fc_offer_sets before, after;
-    struct fc_buf facts; /* the current issuers and member names, hashed (facts.h) */
+    /* Hashes of the inputs other than documents, such as the trusted issuers and the members' names
+     * (facts.h). */
+    struct fc_buf facts;
     struct fc_offer_job *jobs;
-    size_t count; /* of `jobs` */
-    struct fc_desc_cache *description_cache;
+    size_t count;                            /* of `jobs` */
+    struct fc_desc_cache *description_cache; /* speeds up parsing; kept between batches */
 };
 
 void fc_offer_batch_finish(struct fc_offer_batch *batch);

@@ -26,10 +26,14 @@ struct writer {
     struct fc_replica *replica;
     struct fc_page_writer pages; /* collects the changes to periods and watch lists */
     struct fc_arena arena;
+    /* `changed_docs` is an array of uint32_t: the documents for the log of changed offers. */
     struct fc_buf scratch, content, changed_docs;
+    /* `in_bulk` is set if the batch indexes at least BULK_MIN entries again. `evidence_changed` is
+     * set once a job with changed evidence has been written. */
     bool in_bulk, evidence_changed;
 };
 
+/* Reads the entry, and decompresses its document into `writer->content`. */
 static enum fc_err read_entry(struct writer *writer, const struct fc_index_doc *location,
                               struct fc_entry *entry)
 {
@@ -107,9 +111,9 @@ static enum fc_err write_attestations(struct writer *writer, const struct fc_off
     if (before.len > 0 && job->reattested)
         writer->replica->removals.count++;
     if (err == FC_OK)
-        err = write_periods(writer, job->doc, before, true);
+        err = write_periods(writer, job->doc, before, true); /* delete the old ones */
     if (err == FC_OK)
-        err = write_periods(writer, doc, packed, false);
+        err = write_periods(writer, doc, packed, false); /* add the new ones */
     if (err == FC_OK && doc != job->doc)
         err = fc_index_row_del(index, &key);
     if (err != FC_OK)
@@ -183,6 +187,7 @@ static enum fc_err write_job(struct writer *writer, const struct fc_offer_job *j
     if (err == FC_OK && (job->evidence_changed || (moved && job->evidence.len > 0)))
         err = write_evidence(writer, job, doc);
     writer->evidence_changed |= job->evidence_changed;
+    /* An empty value deletes the watch list under the old number. */
     if (moved)
         fc_page_writer_add(&writer->pages, &watched, job->doc, (struct fc_span){0});
     fc_page_writer_add(&writer->pages, &watched, doc, fc_buf_span(&job->watched));
