@@ -84,7 +84,9 @@ enum fc_err fc_evidence_exists(struct fc_offer_run *run, const struct fc_offer_n
     return err;
 }
 
-/* Replaces `kept` with `other` if its carrier takes precedence; see fc_evidence_find. */
+/* Chooses between two entries that carry the same credential, and leaves the winner in `*kept`. The
+ * one in the feed of `preferred` wins, then the lower participant id, and then the lower key
+ * hash. */
 static enum fc_err choose_carrier(struct fc_evidence_row *kept, const struct fc_evidence_row *other,
                                   const struct fc_hash *preferred)
 {

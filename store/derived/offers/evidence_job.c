@@ -33,7 +33,8 @@ struct carrier {
     struct fc_buf revoked; /* name hashes of the bits that its status lists set */
 };
 
-/* Adds evidence to the job, under the name by which the selected offers look it up. */
+/* Adds evidence to the job, under the name by which the selected offers look it up. Also saves the
+ * selector, so that schedule_affected_offers can find these offers. */
 static void file_evidence(struct carrier *carrier, struct fc_evidence_row evidence,
                           struct offer_selector wanted)
 {
@@ -275,8 +276,10 @@ static enum fc_err schedule_selected(struct fc_offer_run *run, const struct offe
     return schedule_feed(run, generation);
 }
 
-/* Reports the names in a list of evidence as changed. A status list or a holder may have thousands
- * of offers, so those names are not urgent, and do not delay evidence for a single offer. */
+/* Makes the offers due that watch the name of any row in `list`, which is one document's encoded
+ * evidence. They normally become urgent. But a status list, or a register's row about a whole
+ * participant, may concern thousands of offers. Those are only made due, so that they do not delay
+ * evidence for a single offer. */
 static void schedule_watchers(struct fc_offer_run *run, struct fc_span list)
 {
     struct fc_evidence_row row;

@@ -79,8 +79,8 @@ static enum fc_err add_feed_of_view(void *ctx, const struct fc_replica_row *row)
     return err;
 }
 
-/* Only members whose name or URL has changed have a fact. The first change is noticed because the
- * fact appears. */
+/* Adds a fact with the name and URL of each member that has changed either of them. Other members
+ * need no fact: at their first change a new fact appears, and that counts as a difference too. */
 static void add_renamed_members(struct collector *collector)
 {
     const struct fc_ledger *ledger = collector->run->layers[0].replica->ledger;
