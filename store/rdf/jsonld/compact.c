@@ -423,6 +423,7 @@ static enum fc_err add_item(struct fc_ld *ld, struct fc_ld_context *context, str
     return add_to_map(ld, context, target, &property, key, value);
 }
 
+/* Adds the values of all `properties` to `node`. `flags` is 0 or FC_LD_FOR_REVERSE. */
 static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *context,
                                   struct fc_ld_out *node, unsigned flags,
                                   const struct fc_ld_properties *properties)

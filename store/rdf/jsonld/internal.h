@@ -96,6 +96,8 @@ struct fc_ld_progress {
     const uint8_t *at;      /* the next node */
 };
 
+/* The reader. One reader processes many documents in turn, and keeps the remote contexts that it
+ * has compiled. A remote context is one that a document names by URL. */
 struct fc_ld {
     struct fc_ld_options options;
     struct fc_arena shared;              /* remote contexts, for the reader's lifetime */
@@ -112,8 +114,9 @@ struct fc_ld {
     struct fc_ld_fault error;
     unsigned definition_depth; /* nesting of term definitions that depend on one another */
     const struct fc_ld_lossless *lossless; /* NULL except in lossless mode */
-    /* Lossless mode keeps every processed context in `shared`, for later documents. This is the
-     * accounting for that cache. */
+    /* Lossless mode keeps every processed context in `shared`, for later documents.
+     * fc_ld_lossless_end uses `steps` and `contexts` to decide whether this cache has grown too
+     * large for the reader to be reused. */
     struct {
         uint64_t steps;             /* spent on building its contents */
         uint32_t contexts;          /* how many it holds */
@@ -241,8 +244,10 @@ struct fc_ld_term {
 /* How far a term's definition has been processed. This detects circular definitions. */
 enum fc_ld_state { FC_LD_DEFINED, FC_LD_PENDING, FC_LD_IN_PROGRESS };
 
-/* An entry in a context's symbol table: a name that the context defines, or the cached result of
- * looking one up. */
+/* An entry in a context's symbol table, which has two jobs. First, it holds the names that the
+ * context defines; only these symbols have an `entry`. Second, it caches lookups: any other name
+ * that a document uses gets a symbol with the inherited definition, if any. fc_ld_expand_key fills
+ * in the members from `expanded` onwards, when the name is first used. */
 struct fc_ld_symbol {
     struct fc_span name;
     enum fc_ld_state state;
@@ -274,19 +279,25 @@ struct fc_ld_context {
     /* If this context must not propagate into nested nodes, they revert to `previous`. Otherwise it
      * is NULL. */
     struct fc_ld_context *previous;
-    /* A context with the same definitions in the shared arena, or NULL. A remote context is applied
-     * to the twin instead, so that later documents can reuse the result. */
+    /* Many documents start with the same remote contexts, which should be compiled only once. So a
+     * document's context that has the same definitions as one in the `shared` arena points to that
+     * "twin". The next remote context is applied to the twin, where later documents find the
+     * result. This is NULL if there is no twin. */
     struct fc_ld_context *shared_twin;
     struct fc_ld_table symbols;           /* of struct fc_ld_symbol */
     struct fc_span base, vocab, language; /* each may be absent */
     enum fc_ld_direction direction;
-    uint32_t protected_count;            /* how many protected terms are in force */
-    bool ready;                          /* fully built, so expansions may be cached */
-    bool has_scoped_terms;               /* some term has a scoped context */
-    size_t alias_len_max;                /* the length of the longest keyword alias */
-    uint32_t depth;                      /* the number of outer contexts */
-    struct fc_ld_applied *applied;       /* results of applying other contexts to this one */
-    struct fc_ld_cached *cached;         /* such results in lossless mode */
+    uint32_t protected_count; /* how many protected terms are in force */
+    bool ready;               /* fully built, so expansions may be cached */
+    bool has_scoped_terms;    /* some term has a scoped context */
+    /* The length of the longest term that stands for a keyword, as in "id": "@id". A longer name
+     * cannot be such an alias, which saves a lookup. */
+    size_t alias_len_max;
+    uint32_t depth; /* the number of outer contexts */
+    /* Two caches of the contexts that result from applying a local context to this one. `applied`
+     * is used by context.c. `cached` is used only in lossless mode, by context_cache.c. */
+    struct fc_ld_applied *applied;
+    struct fc_ld_cached *cached;
     const struct fc_ld_inverse *inverse; /* built on demand for compaction (compact.h) */
 };
 
