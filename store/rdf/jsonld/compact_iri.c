@@ -169,7 +169,9 @@ static struct fc_span rank_containers(struct fc_ld_preferences *preferences,
     return best;
 }
 
-/* Lists the acceptable types or languages: `best`, and then its fallbacks. */
+/* Ranks the types or languages that a term may have in order to suit `value`. `best` is the result
+ * of rank_containers, and more general markers follow it. For a German string, the ranking is "de",
+ * "@none", "@any". For a node with an id, it is usually "@id", "@vocab", "@none", "@any". */
 static enum fc_err rank_types_or_languages(struct fc_ld *ld, struct fc_ld_context *context,
                                            const struct fc_ld_item *value, struct fc_span best,
                                            unsigned flags, struct fc_ld_preferences *preferences)

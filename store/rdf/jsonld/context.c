@@ -133,8 +133,9 @@ static enum fc_err skip_remote_context(struct fc_ld *ld, const struct fc_json_vi
     return ld->options.odd(ld->options.ctx, &warning);
 }
 
-/* Applies a loaded remote context, reusing its compiled form if `active` equals a shared
- * context. */
+/* Applies a loaded remote context. If `active` has a shared twin, the context is compiled on top of
+ * the twin, or found there from an earlier document. `*result` is then this document's own child of
+ * the shared result. Without a twin, the context is applied directly to `active`. */
 static enum fc_err apply_loaded(struct fc_ld *ld, struct fc_ld_context *active,
                                 const struct fc_ld_document *document, const struct params *params,
                                 struct fc_ld_context **result)

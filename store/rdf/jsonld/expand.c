@@ -185,6 +185,9 @@ static bool is_language_map(const struct fc_ld_object *object, const struct fc_j
     return fc_ld_is_language_map(object->ld, member);
 }
 
+/* Expands the value of a property into `*out`. The property's definition, `term`, decides whether
+ * the value is read as a JSON literal, as a language map, as an index, id or type map, or as
+ * ordinary JSON-LD. `term` is NULL if the key has no definition. */
 enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
                                        const struct fc_json_view *member,
                                        const struct fc_ld_term *term, struct fc_ld_result *out)
@@ -369,6 +372,8 @@ static enum fc_err expand_nest(struct fc_ld_object *object, const struct fc_json
     return err;
 }
 
+/* Collects the members of the JSON object `element` in `object`. Members whose key is @nest, or an
+ * alias of it, are expanded last, in a second pass. */
 static enum fc_err expand_members(struct fc_ld_object *object, const struct fc_ld_place *place,
                                   const struct fc_json_view *element)
 {
