@@ -52,7 +52,9 @@ static bool check_and_record_key(const struct keys *keys, size_t index, uint64_t
     return false;
 }
 
-/* Fills `keys`, stopping as soon as the object turns out not to be a plain node. */
+/* Expands the object's keys into `keys->symbols`, and decides whether the object is a plain node.
+ * It is not if it has too many members, a keyword outside `allowed`, a repeated keyword or
+ * property, or a reverse property. The loop then stops, and leaves the remaining symbols unset. */
 static enum fc_err expand_keys(const struct fc_ld_object *object, struct keys *keys)
 {
     unsigned allowed =

@@ -55,8 +55,10 @@ enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *object,
     if (member->name.data[0] == '@' || (symbol->term && keyword == FC_LD_AT_TYPE))
         return keyword;
 
-    /* The key is an alias of @id, or a guess. An alias gives way if the object also has the keyword
-     * itself. A guess gives way to an alias as well. The search is charged to the work budget. */
+    /* Two cases remain, in which the key counts as the keyword only if the object has no better
+     * key. A defined alias of @id stays a property if the object also has "@id". An undefined "id"
+     * or "type" stays a property if the object has the keyword or a defined alias of it. The search
+     * for such a key is charged to the work budget. */
     fc_ld_spend_unchecked(object->ld, object->element->count);
     return has_keyword(object, member, keyword, !symbol->term) ? FC_LD_NO_KEYWORD : keyword;
 }

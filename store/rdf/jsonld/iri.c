@@ -54,8 +54,9 @@ static enum fc_err check_prefix(struct fc_ld *ld, struct fc_span name,
     return ld->options.odd(ld->options.ctx, &warning);
 }
 
-/* Expands "ex:a" with the prefix "ex". Absolute IRIs and blank node ids are returned unchanged. For
- * anything else, `*iri` is left alone. */
+/* Expands a text with a colon, such as "ex:a", by the definition of its prefix. An absolute IRI or
+ * a blank node id is stored unchanged. For anything else, `*iri` is left alone. `in_id` is true for
+ * a node's id, and false for a key or a type; only conventional_namespace uses it. */
 static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context *context,
                                    struct fc_span text, bool in_id, struct fc_ld_iri *iri)
 {
