@@ -25,6 +25,9 @@ enum fc_err fc_ld_result_json(struct fc_ld *ld, const struct fc_json_view *value
     return FC_OK;
 }
 
+/* Wraps the items of `result` as their term's @container requires. If `kind` is FC_LD_LIST, they
+ * become one list. If it is FC_LD_NODE, each item becomes the @graph of a new node. `at` is the
+ * position to use for an empty list. */
 enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at,
                               struct fc_ld_result *result)
 {
@@ -199,6 +202,10 @@ static bool is_empty_node(const struct fc_ld_object *object, bool top_level)
            (top_level && (object->keywords & ~FC_LD_BIT(FC_LD_AT_ID)) == 0);
 }
 
+/* Decides what the object is, and stores its expansion in `*out`. A value, list or set is built
+ * first, by finish_value or finish_list. Next, the objects that the specification drops are marked
+ * with `out->is_null`. Any other object is a node, which is built last. `top_level` means that the
+ * object is not the value of a property, and so also covers the contents of a @graph. */
 enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_place *place,
                                 struct fc_ld_result *out)
 {

@@ -172,6 +172,9 @@ static enum fc_err check_maps_to_itself(struct definition *def)
     return err;
 }
 
+/* Sets the term's IRI from its "@id", and decides whether the term can serve as a prefix. In
+ * JSON-LD 1.1, "ex": "http://example.org/" defines a prefix, but "ex": {"@id":
+ * "http://example.org/"} does not. */
 static enum fc_err set_id(struct definition *def)
 {
     const struct fc_json_view *id = def->entries->by_keyword[FC_LD_AT_ID];
