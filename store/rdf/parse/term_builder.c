@@ -101,6 +101,10 @@ static enum fc_err expand_known_prefix(struct fc_rdf_reader *reader, struct fc_b
     return err;
 }
 
+/* Turns `text` into an absolute IRI in `iri`, which stays empty if the text is relative and there
+ * is no base. Lenient mode tries three repairs, each with a warning: it adds a missing scheme, it
+ * fixes characters that an IRI must not contain, and it expands a well-known prefix such as
+ * "dct:". */
 enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, struct fc_buf *iri)
 {
     struct fc_buf repaired = {0};
@@ -129,6 +133,8 @@ enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, s
     return fc_buf_check(iri);
 }
 
+/* Interns an IRI that needs neither resolution nor repair. Returns false, without reporting
+ * anything, if the caller must use the slow path. */
 bool fc_rdf_take_plain(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
 {
     const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = iri};
@@ -165,6 +171,7 @@ static enum fc_err intern_iri(struct fc_rdf_reader *reader, struct fc_span text,
     return err;
 }
 
+/* Interns the IRI of a subject or object. A relative IRI without a base becomes a blank node. */
 enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
 {
     bool relative;
@@ -189,6 +196,8 @@ static bool expects_file_type(const struct fc_rdf_reader *reader, fc_rdf_id prop
            fc_span_is_one_of(fc_rdf_term(reader->rdf, property).text, names);
 }
 
+/* Interns the IRI of an object. In lenient mode, the word in "dct:format <CSV>" becomes a literal
+ * instead. */
 enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property, struct fc_span iri,
                                fc_rdf_id *id)
 {
@@ -368,6 +377,9 @@ static bool is_not_dangling(void *ctx, const struct fc_rdf_triple *triple)
     return set->subjects[triple->o / 8] & (1u << (triple->o % 8));
 }
 
+/* Ends a document by dropping its dangling statements. An unresolved IRI became a blank node only
+ * so that its description would be kept. If nothing describes the node, a link to it carries no
+ * information. */
 enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader)
 {
     size_t count, named_count;
