@@ -182,9 +182,12 @@ static enum fc_err read_properties(struct fc_turtle *parser, fc_rdf_id subject)
     return err;
 }
 
-/* Reads a subject and its properties, without the terminator. If `*is_graph` is true on entry, the
- * subject may instead be a graph name followed by "{". On return, `*is_graph` says whether it
- * was. */
+/* Reads a subject and its properties, without the final full stop.
+ *
+ * In TriG, a statement and a named graph begin alike: compare "ex:a ex:p ex:o" with "ex:a { ... }".
+ * So `*is_graph` is both an input and an output. The caller sets it if a graph is allowed here. On
+ * return, it is true only if `*subject` turned out to be a graph's name. The caller must then read
+ * the graph, starting at the "{". */
 static enum fc_err read_triples(struct fc_turtle *parser, bool *is_graph, fc_rdf_id *subject)
 {
     bool is_bracketed = false, empty = true, may_name_graph = *is_graph;
@@ -259,6 +262,7 @@ static enum fc_err read_named_graph(struct fc_turtle *parser)
     else if (next == '[')
         err = read_blank_node_properties(parser, &name, &empty);
     else
+        /* The argument `false` says that the IRI is not a property. */
         err = fc_turtle_read_iri(parser, false, &name);
     if (err == FC_OK && !empty)
         err =

@@ -212,8 +212,9 @@ enum fc_err fc_turtle_lex_iri(struct fc_turtle_lexer *lexer, struct fc_buf *scra
     while (at < end) {
         const uint8_t *start = at;
         size_t before = scratch->len;
-        /* Strict mode refuses a forbidden character even if it is written as an escape. Whatever is
-         * not an escape is copied. */
+        /* Each round appends one character: a decoded \u escape, or else the next byte as it is.
+         * `c` is the first byte of that character. Strict mode refuses a forbidden character even
+         * if it is written as an escape. */
         bool escaped = decode_unicode_escape(lexer, &at, scratch) && !scratch->failed;
         uint8_t c = escaped ? scratch->data[before] : *start;
         if (lexer->strict && is_forbidden_in_iri(c))
