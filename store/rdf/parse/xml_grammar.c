@@ -345,6 +345,10 @@ static enum fc_err start_empty_property(struct fc_xml_grammar *grammar, struct e
     return emit_attributes(grammar, object, attributes);
 }
 
+/* Starts `element` as a property of the enclosing `node`. If the element has rdf:parseType, or
+ * attributes that give its value, a helper chooses its state. Otherwise it stays in the state
+ * PROPERTY, and its statement is added later: by start_element if it contains a node, or by
+ * end_element if it contains text. */
 static enum fc_err start_property(struct fc_xml_grammar *grammar, struct element *node,
                                   struct element *element, const char *name, const char **pairs)
 {

@@ -33,6 +33,10 @@ static struct fc_span find_latin_declaration(struct fc_span text)
     return fc_span(NULL, 0);
 }
 
+/* Converts the text byte by byte. The text may be several concatenated files, each with its own XML
+ * declaration. `declaration` is the encoding="..." of the current file. It is empty if that file is
+ * not Latin-1, whose bytes are then copied unchanged. If the first file is not Latin-1, nothing is
+ * written. */
 enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *out)
 {
     /* The characters that Windows-1252 has at 0x80 to 0x9f. They are used for ISO-8859-1 too, since

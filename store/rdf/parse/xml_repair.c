@@ -192,6 +192,9 @@ static bool skip_verbatim(struct repair *repair)
            skip_section(repair, "<?", "?>") || skip_doctype(repair);
 }
 
+/* Scans the text for stray ampersands and forbidden characters, and writes a repaired copy to
+ * `out`. The copy is made lazily: each call of replace first writes the unchanged text since the
+ * previous repair. So `out` stays empty if nothing needs repair. */
 enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
                              struct fc_spill_text *out)
 {
