@@ -24,10 +24,10 @@ struct effects {
 
 /* -- what each change does --------------------------------------------------------------------- */
 
-/* A document's credentials, as far as labels depend on them. */
+/* What labels depend on in one document. Both buffers are sorted arrays of hashes. */
 struct summary {
-    struct fc_buf digests;  /* of those that a label has to list; sorted */
-    struct fc_buf labelled; /* H(id) of the offers that its own labels list; sorted */
+    struct fc_buf digests;  /* the digests of the credentials that a label must list */
+    struct fc_buf labelled; /* the hashed ids of the offers that the document's labels list */
     bool complete;          /* the document states nothing outside its credentials */
 };
 
@@ -92,8 +92,9 @@ static void add_key(struct effects *effects, struct fc_buf *set, const struct fc
     fc_buf_append(&effects->keys, key_hash, sizeof *key_hash);
 }
 
-/* Records an entry as edited if it had credentials, and their digests differ or no longer cover all
- * of it. Also records each offer for which it no longer carries a label. */
+/* Compares an entry before and after its change. An entry that had credentials counts as edited if
+ * their digests have changed, or if it now states something outside them. If the entry carried a
+ * label for an offer and no longer does, that pair is added to `effects->dropped`. */
 static void add_differences(struct effects *effects, const struct fc_hash *key_hash,
                             const struct summary *before, const struct summary *after)
 {

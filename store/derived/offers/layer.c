@@ -18,9 +18,10 @@ struct unmerged {
 /* A table of a feed's subjects costs about as much as this many scans of their column. */
 enum { SCANS_BEFORE_TABLE = 32 };
 
+/* The cache for lookups by subject in one feed. `layer->subjects` is an array of these. */
 struct feed_subjects {
     uint32_t generation, lookups;
-    struct fc_docs *visible;
+    struct fc_docs *visible;   /* the feed's visible documents */
     struct fc_hash_table docs; /* by subject, once there have been many lookups */
 };
 
@@ -79,6 +80,7 @@ static enum fc_err read_merged(struct fc_offer_layer *layer, uint8_t tag, struct
     return err;
 }
 
+/* Fills the layer's four sets: first from the merged bitmaps, and then from the PENDING rows. */
 static enum fc_err read_sets(struct fc_offer_layer *layer)
 {
     static const uint8_t seen[] = {FC_INDEX_SET, FC_SET_SEEN}, pending = FC_INDEX_PENDING;
@@ -328,7 +330,8 @@ static enum fc_err scan_subjects(struct fc_offer_layer *layer, const struct feed
     if (!found)
         return FC_E_NOMEM;
 
-    /* Scan only the pages that hold a document of the feed. */
+    /* Scan only the pages that hold a document of the feed. fc_docs_up advances `doc` to the feed's
+     * first document at or after it. */
     uint32_t doc = 0;
     while (err == FC_OK && fc_docs_up(feed->visible, doc, &doc, 1) > 0) {
         const uint32_t page = doc / FC_COLUMN_PAGE;

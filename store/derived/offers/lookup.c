@@ -237,6 +237,9 @@ static bool is_among_keys(const struct listing *listing, struct fc_span key)
     return bsearch(&hash, listing->keys, listing->key_count, sizeof hash, fc_compare_hashes);
 }
 
+/* Whether the offer has a label that passed its checks and that depends on one of the listing's
+ * keys. A label depends on (is `bound` to) the offer's own entry, and each linked entry that adds
+ * statements to the offer. */
 static bool label_depends_on_keys(const struct listing *listing,
                                   const struct fc_attested_offer *offer)
 {
@@ -262,7 +265,7 @@ static enum fc_err list_offer(struct listing *listing, uint32_t doc)
         return err;
 
     fc_arena_clear(&listing->arena);
-    err = fc_layer_read(layer, doc, 0, &listing->arena, &stored);
+    err = fc_layer_read(layer, doc, 0, &listing->arena, &stored); /* 0: no content */
     if (err != FC_OK)
         return err;
 
@@ -365,6 +368,8 @@ enum fc_err fc_offers_each_with_dependent_label(struct fc_replica *replica,
 
 /* -- changes ----------------------------------------------------------------------------------- */
 
+/* Appends the participant and key hash of a changed offer. `number` points to its document number,
+ * which may be unaligned. */
 static enum fc_err append_change(struct fc_offer_layer *layer, const uint8_t *number,
                                  struct fc_buf *out)
 {

@@ -3,11 +3,13 @@
 #include "store/index/analyser/identifier_terms.h"
 #include "store/util/splitmix.h"
 
+/* The scopes of the names that belong to no feed or status list. */
 enum { SCOPE_DOC = 1, SCOPE_LABELLED, SCOPE_ISSUER, SCOPE_PUBLIC };
 
-/* Names about a participant itself have these ids, and the complement of its feed's scope, so that
- * they differ from the names of entries. A status list's bits use the complement in the same
- * way. */
+/* The scope of an entry's name is the first 8 bytes of its participant's id. Names about the
+ * participant itself use the bitwise complement of that scope, so that they cannot collide with its
+ * entries, and one of these ids. In the same way, the names of a status list's bits use the
+ * complement of the list's scope. */
 enum { ID_HOLDER, ID_FEED };
 
 struct fc_offer_name fc_offer_name_in_feed(const struct fc_hash *participant, uint32_t id)
