@@ -200,7 +200,12 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_
     return fc_json_map_finish(&map);
 }
 
-/* Turns a request for a list into the one that follows; false if there is none. */
+/* Turns `request`, whose response was `listing`, into the request that follows it. Returns false if
+ * the harvest needs no further request.
+ *
+ * The end of the list is found in the same way for both kinds of paging. When paging by id,
+ * `offset` stays 0, and `matches` shrinks because it counts only the packages after `after_id`.
+ * When paging by offset, `matches` stays the same and `offset` grows. */
 static bool advance_request(struct request *request, const struct listing *listing)
 {
     /* If the ids do not rise from the requested one, the server has ignored our filter or order. */
@@ -228,6 +233,7 @@ static bool advance_request(struct request *request, const struct listing *listi
     return true;
 }
 
+/* Gives the crawl the URL of the request that follows this page, if there is one. */
 static void report_next(const struct fc_source_page *page, struct request request,
                         const struct listing *listing)
 {

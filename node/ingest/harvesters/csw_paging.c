@@ -118,6 +118,7 @@ static void after_page(const struct fc_csw_response *response, struct fc_csw_tra
         count = response->returned; /* one rdf:RDF may hold them all */
     next->total = response->total;
 
+    /* `end` is the position of the first record after this page. Positions count from 1. */
     unsigned end = next->start + count;
     bool more = response->has_total ? end <= next->total : response->next > next->start;
     /* A short page whose nextRecord agrees with it was only capped by the server. */

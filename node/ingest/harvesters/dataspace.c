@@ -56,6 +56,7 @@ struct position {
     size_t url_len; /* without the fragment */
 };
 
+/* Parses the fragment that add_link writes, such as "#2025-1,0,50,9f86d081884c7d65". */
 static struct position position_of(const char *url)
 {
     const char *fragment = strchr(url, '#');
@@ -73,6 +74,8 @@ static struct position position_of(const char *url)
     return position;
 }
 
+/* Asks the crawl to fetch the first `len` bytes of `address`, with `position` as the fragment. A
+ * URL that is too long is dropped. */
 static void add_link(const struct fc_source_link_sink *link_sink, const char *address, size_t len,
                      const struct position *position)
 {
@@ -84,6 +87,8 @@ static void add_link(const struct fc_source_link_sink *link_sink, const char *ad
         link_sink->add(link_sink->ctx, url);
 }
 
+/* Writes the CatalogRequestMessage to POST to `url`. The version document is fetched with GET, so
+ * its body stays empty. */
 static enum fc_err request_body(const char *url, struct fc_buf *body)
 {
     static const char edc[] = "https://w3id.org/edc/v0.0.1/ns/";
@@ -171,6 +176,8 @@ static bool resolve_endpoint(const char *document_url, const char *path,
     bool is_absolute = strstr(path, "://") != NULL;
     bool from_host = origin_len < root_len &&
                      strncmp(path, document_url + origin_len, root_len - origin_len) == 0;
+    /* The result starts with `kept` bytes of the document's URL: the origin (https://h), the root
+     * (https://h/dsp), or nothing. */
     size_t kept = from_host ? origin_len : root_len;
     if (is_absolute)
         kept = 0;
@@ -311,6 +318,8 @@ static void report_other_data_spaces(struct fc_catalogue *catalogue,
     }
 }
 
+/* Checks that the version document lists a usable endpoint. If the operator gave the whole
+ * connector, the data spaces that will not be read are reported. */
 static enum fc_err read_versions(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                  struct fc_error *error)
 {
