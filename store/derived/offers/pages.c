@@ -3,10 +3,11 @@
 #include <assert.h>
 #include <stdlib.h>
 
+/* One call of fc_page_writer_add. */
 struct change {
-    struct fc_index_key key;
-    uint32_t slot;      /* in the page */
-    size_t offset, len; /* in the writer's bytes */
+    struct fc_index_key key; /* the key of the page's row */
+    uint32_t slot;           /* the document's position in the page */
+    size_t offset, len;      /* in the writer's bytes */
 };
 
 static struct fc_index_key key_of(const struct fc_page_table *table, uint32_t doc)

@@ -5,10 +5,14 @@
 
 enum { PAGE_BITS = 9, PERIOD_BYTES = 8 };
 
-/* Returns the key prefix of one of four lists: two for attestations of offers, and two for those of
- * providers. The `counted` list has a document under its scheme without the edition, such as
- * "iso-27001", which is what facets count. The other list serves only filters, and has it under the
- * edition ("iso-27001:2022") and under any broader scheme. */
+/* Returns the key prefix of a list of schemes. Attestations of offers have lists 0 and 1, and those
+ * of providers have lists 2 and 3.
+ *
+ * The second list of each pair is `counted`: facets read only that one, so an attestation is in it
+ * once, under its scheme without the edition. The first list has the attestation under its edition
+ * and under any broader scheme. Filters read both lists. For example, an attestation for
+ * "iso-27001:2022" is under "iso-27001" in the counted list, and under "iso-27001:2022" in the
+ * other. */
 static struct fc_index_key list_key(bool of_provider, bool counted)
 {
     struct fc_index_key key = fc_offer_key(FC_OFFER_ROW_PERIODS);
@@ -159,7 +163,7 @@ enum fc_err fc_periods_each(const struct fc_periods_query *query,
                                                 const struct fc_docs *docs),
                             void *ctx)
 {
-    struct fc_index_key from = list_key(query->of_provider, true);
+    struct fc_index_key from = list_key(query->of_provider, true); /* the counted list */
     const size_t prefix_len = from.len;
     struct fc_kv_cursor *cursor = NULL;
     enum fc_err err = fc_kv_cursor_open(query->txn, FC_TABLE_INDEX, &cursor);

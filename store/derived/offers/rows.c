@@ -149,6 +149,7 @@ enum fc_err fc_offer_sets_write(struct fc_index *index, const struct fc_offer_se
 {
     enum fc_err err = FC_OK;
     for (unsigned set = 0; set < FC_OFFER_SETS && err == FC_OK; set++) {
+        /* Remove the members that left the set, and then add those that joined it. */
         err = patch_set(index, set, before->of[set], after->of[set], false);
         if (err == FC_OK)
             err = patch_set(index, set, after->of[set], before->of[set], true);

@@ -128,7 +128,7 @@ static bool adds_nothing(const struct fc_envelope *envelope, const struct fc_jso
     return true;
 }
 
-/* Whether the document states nothing outside its credentials, and has no SD-JWT (`selective`). */
+/* Whether the document states nothing outside its credentials, and has no SD-JWT. */
 static bool has_only_credentials(const struct fc_envelope *envelope)
 {
     for (const struct fc_envelope_part *text = envelope->texts.first; text; text = text->next)

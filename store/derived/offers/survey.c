@@ -92,13 +92,16 @@ uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
 
 /* -- from changes to names --------------------------------------------------------------------- */
 
+/* The state of a pass over the documents that have appeared or changed their status. */
 struct change_scan {
     struct fc_offer_run *run;
+    /* `has_watchers` is set if any document has a stored watch list, and `has_evidence` if the
+     * catalogue has any evidence. Lookups that cannot find anything are skipped. */
     bool has_watchers, has_evidence;
-    /* The next two members cache one lookup for each feed, which its generation identifies. This is
-     * the generation of the previous document. */
+    /* These two members save a lookup for consecutive documents of one feed. `generation`
+     * identifies the previous document's feed. */
     uint32_t generation;
-    bool is_holder; /* a register lists the owner of that generation's feed */
+    bool is_holder; /* a register has a row about that feed's owner */
 };
 
 /* Sets `*found` if evidence is filed under any name of this entry. */
@@ -233,7 +236,9 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
 
 /* -- from names to documents ------------------------------------------------------------------- */
 
-/* Most names have not changed, and a bit filter rules them out faster than the set does. */
+/* Every name on every watch list is tested, and most have not changed. A filter rules those out
+ * faster than the set of changed names does. For each changed name, it has the bit `name %
+ * FILTER_BITS` set. */
 enum { FILTER_BITS = 1 << 16 };
 
 struct matcher {
