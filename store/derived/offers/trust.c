@@ -50,7 +50,8 @@ static void merge_bits(struct fc_buf *all, struct fc_span bits)
     fc_buf_append(all, bits.data + common, bits.len - common);
 }
 
-/* Finds the list with this digest in a document. Unless it is trusted, `trust` has a problem. */
+/* Finds the status list with this digest in a document, and checks its signature. `list` may be
+ * used only if `trust->problem` is FC_PROBLEM_NONE afterwards. */
 static enum fc_err find_trusted_list(struct fc_offer_run *run, struct fc_span document,
                                      const struct fc_hash *digest, struct fc_arena *arena,
                                      struct fc_list_credential *list, struct fc_trust *trust)

@@ -26,15 +26,16 @@ struct fc_document_validator {
     char detail[DETAIL_BYTES];
 };
 
-/* The validation of one entry. Its steps continue until one of them sets `out->outcome`. */
+/* The validation of one entry. `out->outcome` is 0 while the result is open. Any step may set it,
+ * for example if the entry is unreadable, and the remaining steps are then skipped. */
 struct validation {
     struct fc_document_validator *validator;
     const struct fc_judge_input *input;
     struct fc_conformance *out;
-    unsigned kind;
-    struct fc_hash_map parts; /* the hashes of the keys that were read */
-    struct fc_buf content;
-    uint64_t bytes; /* of the parts */
+    unsigned kind;            /* the entry's kind, from fc_ruleset_kind_index */
+    struct fc_hash_map parts; /* the key hashes of the parts that were read */
+    struct fc_buf content;    /* the content of the current part */
+    uint64_t bytes;           /* the total size of the parts */
 };
 
 const char *fc_conformance_outcome_name(enum fc_conformance_outcome outcome)

@@ -97,8 +97,11 @@ static bool is_external_resource(const struct fc_ruleset_profile *profile,
                     fc_compare_spans);
 }
 
-/* A result's details are grouped by the member shape (of sh:and, sh:or and so on) that caused them.
- * Returns whether every group is wholly external or, if `any` is set, at least one group. */
+/* Examines the failures nested in a result, its `details`. They are grouped by the member shape
+ * that caused them, such as one alternative of sh:or. A group is external if all its failures are.
+ *
+ * If `any` is set, returns whether some group is external. That suits sh:or, where one member has
+ * to pass. Otherwise returns whether all groups are external, which suits sh:and. */
 static bool details_are_external(const struct fc_ruleset_profile *profile,
                                  const struct fc_rdf *data, const struct fc_shacl_result *result,
                                  bool any)
