@@ -17,15 +17,16 @@ enum { WARNINGS_MAX = 200, WARNING_BYTES = 1024, IRIS_MAX = 1024 };
 
 struct fc_ruleset {
     atomic_uint references;
-    struct fc_buf data;
+    struct fc_buf data; /* the encoded rule set, from which `files` borrows */
     struct fc_hash hash;
     struct fc_ruleset_files files;
     struct fc_ruleset_counts *counts; /* by file */
-    unsigned kinds;
+    unsigned kinds;                   /* one bit for each kind of entries that has shapes */
     /* A profile holds the compiled shapes and vocabularies for one kind of entries, such as
      * datasets. */
     struct fc_ruleset_profile owned[FC_RULESET_KINDS];
-    /* by kind; several may point to the same one in `owned` */
+    /* The profile for each kind, or NULL. Kinds with the same files point to the same element of
+     * `owned`. */
     const struct fc_ruleset_profile *profiles[FC_RULESET_KINDS];
     char *warnings[WARNINGS_MAX + 1]; /* the extra one says that more were left out */
     uint32_t warning_count;
@@ -40,6 +41,8 @@ struct iri_list {
 struct loader {
     struct fc_ruleset *rules;
     struct fc_error *error;
+    /* `imports` lists the targets of owl:imports. `ontologies` lists the IRIs under which the files
+     * can be imported. */
     struct iri_list imports, ontologies;
     bool no_memory;
 };

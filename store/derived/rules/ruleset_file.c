@@ -151,8 +151,9 @@ struct fc_ruleset_counts fc_ruleset_file_count(const struct fc_rdf *graph)
     return counts;
 }
 
-/* Tells a vocabulary from a context with other members. Tools that generate contexts put notes
- * beside them, but those read only as statements about blank nodes. */
+/* Whether any statement has an IRI as its subject. This tells a vocabulary from a context file with
+ * extra members. Tools that generate contexts often add notes beside "@context", but as RDF such
+ * notes are only about blank nodes. */
 static bool has_named_subject(const struct fc_rdf *graph)
 {
     size_t count;

@@ -124,8 +124,9 @@ static enum fc_err add_item(struct fc_verdict_batch *batch, const struct fc_verd
     return FC_OK;
 }
 
-/* If the entry has changed since the plan, it has a new document, so the verdict for the old one is
- * never used. */
+/* Validates one entry, and adds its items to the batch. The entry may have changed since the plan
+ * was made. That is harmless: it then has a new document number, and the verdict under the old
+ * number is never used. */
 static enum fc_err validate_entry(struct fc_verdict_batch *batch,
                                   struct fc_entry_validator *validator, const struct due_entry *due)
 {
@@ -154,7 +155,7 @@ enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
 {
     batch->count = 0;
     batch->more = batch->outdated = false;
-    enum fc_err err = fc_entry_validator_load_rules(validator, true, error);
+    enum fc_err err = fc_entry_validator_load_rules(validator, true, error); /* waits for them */
     if (err != FC_OK)
         return err;
 
@@ -206,7 +207,8 @@ static bool same_row(const struct fc_verdict_item *a, const struct fc_verdict_it
     return compare_sets(a, b) == 0 && a->doc >> FC_DOCS_CHUNK_BITS == b->doc >> FC_DOCS_CHUNK_BITS;
 }
 
-/* Sorts the items, so that each row is written once. */
+/* Adds each item's document to its set. The items are sorted first, so that each row is written
+ * once. */
 static enum fc_err write_rows(struct fc_verdict_batch *batch, struct fc_index *index)
 {
     const struct fc_verdict_item *items = batch->items;
@@ -220,13 +222,14 @@ static enum fc_err write_rows(struct fc_verdict_batch *batch, struct fc_index *i
             if (count == 0 || docs[count - 1] != items[end].doc)
                 docs[count++] = items[end].doc;
         struct fc_index_key key = key_of(&items[first]);
-        err = fc_index_docs_patch(index, &key, docs, count, true);
+        err = fc_index_docs_patch(index, &key, docs, count, true); /* add them */
     }
     return err;
 }
 
-/* Removes a document from all sets of violations. An entry keeps its document when one of its parts
- * changes, so it may still be in some. */
+/* Removes a document from all its feed's sets of violations. An entry is validated again when one
+ * of its parts changes, but keeps its document number. Its earlier violations would otherwise
+ * stay. */
 static enum fc_err clear_violations(struct fc_index *index, const struct fc_verdict_item *item)
 {
     struct fc_index_key prefix = fc_verdict_key_violation(item->generation, NULL);
@@ -235,8 +238,9 @@ static enum fc_err clear_violations(struct fc_index *index, const struct fc_verd
         struct fc_index_key key = fc_verdict_key_chunk(
             fc_verdict_key_violation(item->generation, scan.key.data + prefix.len),
             item->doc >> FC_DOCS_CHUNK_BITS);
+        /* Of each set's rows, only the one for the document's chunk is changed. */
         if (fc_span_eq(scan.key, fc_index_span(&key)))
-            scan.err = fc_index_docs_patch(index, &key, &item->doc, 1, false);
+            scan.err = fc_index_docs_patch(index, &key, &item->doc, 1, false); /* remove it */
     }
     return fc_kv_scan_end(&scan);
 }

@@ -22,10 +22,12 @@ struct fc_verdict_mark {
 bool fc_verdict_mark(const struct fc_replica *replica, struct fc_verdict_mark *mark);
 bool fc_verdict_mark_eq(const struct fc_verdict_mark *a, const struct fc_verdict_mark *b);
 
-struct fc_verdict_batch {          /* all zero is empty */
-    struct fc_verdict_mark mark;   /* set by the writer, before the batch is validated */
-    bool more;                     /* other entries are due as well */
-    bool outdated;                 /* the stored verdicts were made under other rules */
+struct fc_verdict_batch {        /* all zero is empty */
+    struct fc_verdict_mark mark; /* set by the writer, before the batch is validated */
+    bool more;                   /* other entries are due as well */
+    /* The stored verdicts have another stamp, so this batch deletes some of them instead of
+     * validating entries. */
+    bool outdated;
     struct fc_verdict_item *items; /* the results; private */
     size_t count, cap;
 };
