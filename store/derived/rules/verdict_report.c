@@ -99,12 +99,12 @@ struct row {
 struct report {
     struct fc_verdict_sets sets;
     const struct fc_verdict_scope *scope;
-    uint32_t generation;
+    uint32_t generation;  /* identifies the participant's feed */
     struct fc_docs *docs; /* those in scope; after counting, only the validated ones */
     struct fc_verdict_counts counts;
     /* The extra element receives the row that an insertion pushes out of the ranking. */
     struct row rows[FC_VERDICT_REPORT_ROWS_MAX + 1];
-    uint32_t count;
+    uint32_t count;  /* the number of `rows` in use */
     uint64_t others; /* kinds of violation that did not fit */
 };
 
@@ -145,8 +145,12 @@ static enum fc_err count_entries(struct report *report)
     return err;
 }
 
-/* Inserts a row, keeping the rows sorted by severity and then by descending count. They arrive in
- * the order of their ids, whose first byte is the severity, so ties stay in that order. */
+/* Adds a row for one kind of violation to the ranking. `docs` holds the documents with that
+ * violation, and is narrowed to the report's scope.
+ *
+ * Rows are ranked by severity, and then by descending count. The kinds arrive in the order of their
+ * ids, whose first byte is the severity. A new row therefore only has to move up past rows of the
+ * same severity with a lower count. */
 static void insert_ranked_row(struct report *report, const struct fc_violation_id *id,
                               struct fc_docs *docs)
 {

@@ -19,7 +19,8 @@ static struct fc_hash stamp_of(const struct fc_hash *rules, const struct fc_inde
     return fc_hasher_end(&hasher);
 }
 
-/* Returns whether there are rows to read. */
+/* Sets `has_rules`, `rules` and `stamp`, and zeroes the rest. Returns false if there are no rules,
+ * or the index is not ready. */
 static bool init_sets(struct fc_verdict_sets *sets, const struct fc_replica *replica)
 {
     struct fc_ruleset_ruling ruling;

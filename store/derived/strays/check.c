@@ -69,6 +69,7 @@ struct reference {
     uint8_t digit_count, bits[FC_PART_DIGITS_MAX / 8];
 };
 
+/* The cached summary of a main entry: the parts that its document refers to. */
 struct references {
     uint8_t count[4]; /* big-endian */
     struct reference sorted[];
@@ -124,6 +125,7 @@ static enum fc_err read_document(struct fc_stray_check *check, const struct fc_e
                               &check->document);
 }
 
+/* Sets `*refers` if the main entry's document refers to the part. */
 static enum fc_err check_refers_to(struct fc_stray_check *check, const struct fc_entry *main_entry,
                                    const struct fc_entry *part, bool *refers)
 {

@@ -60,6 +60,8 @@ static enum fc_err read_part_rows(const struct fc_stray_check *check,
     return err;
 }
 
+/* Tests the part in each index row, and advances the cursor past it. A row's `whole` is the key
+ * hash of the main entry. */
 static enum fc_err walk_rows(struct walk *walk, const struct fc_part_row *rows, size_t count)
 {
     struct fc_buf entry_buf = {0};
