@@ -40,9 +40,9 @@ struct fc_change_cursor { /* the last row that was read; all zero at first */
     struct fc_hash key_hash;
 };
 
-/* Moves `cursor` to the next wanted entry that changed after version `since`, and adds the number
- * of rows read to `*rows`. Returns FC_E_AGAIN if there is none among the next few hundred rows, and
- * FC_E_MISSING at the end. */
+/* Moves `cursor` to the next entry that the scan selects, and adds the number of rows read to
+ * `*rows`. Returns FC_E_MISSING at the end. If there is no such entry among the next few hundred
+ * rows, moves the cursor past them and returns FC_E_AGAIN. */
 FC_MUST_USE enum fc_err fc_change_scan_next(struct fc_replica *source,
                                             const struct fc_change_scan *scan,
                                             struct fc_change_cursor *cursor, uint64_t *rows);
