@@ -121,7 +121,7 @@ static bool send_on_full_node(struct fc_module_node *node, uint32_t peer,
         packet->message == (uint32_t)node->arrival->index)
         return node->spread.push(node->spread.ctx, &key, node->arrival,
                                  next_hop_count(node, packet->message));
-    /* always fails */
+    /* Any other way of sending needs a light node, so this call ends the run with an error. */
     return require_light_node(node, "sending other than by fedcat_forward within on_message");
 }
 
@@ -188,6 +188,7 @@ static uint32_t call_cancel(struct fedcat_node *public, uint32_t peer, uint32_t 
         return 0;
     if (message != FEDCAT_ANY && !require_published(node, "fedcat_cancel", message))
         return 0;
+    /* The last argument keeps control packets in the queue: a module cannot cancel them. */
     return fc_send_queue_cancel(&node->queue, peer, message, part, false);
 }
 

@@ -56,6 +56,8 @@ static uint32_t find_or_add_peer(struct fc_module_node *node, const struct fc_ke
     return node->key_count++;
 }
 
+/* Passes to the module a packet that its instance on another light node sent. `bytes` holds a
+ * struct fc_light_packet, followed by the module's own data. */
 static void on_packet(struct fc_spread *spread, uint32_t from, struct fc_span bytes)
 {
     struct fc_module_node *node = node_of(spread);

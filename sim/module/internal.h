@@ -10,10 +10,11 @@
 #include "sim/module/host.h"
 #include "sim/module/send_queue.h"
 
-/* Either a timer that the module set, or the pending delivery of a message assembled from parts. */
+/* A timer of the instance. There are two kinds, which `from` tells apart:
+ * - If `from` is FEDCAT_NONE, the module set the timer, and `tag` is passed to its on_timer.
+ * - Otherwise the module has assembled message number `tag` from parts. The timer models the time
+ *   to verify the message, and the node accepts the message when the timer fires. */
 struct fc_module_timer {
-    /* When the timer is due, and the value to pass to the module. For a delivery, `tag` is the
-     * message's number. */
     uint64_t at_us, tag;
     uint32_t from; /* who sent a delivery's last part; FEDCAT_NONE for the module's timers */
 };
@@ -24,8 +25,8 @@ struct fc_module_node {
     struct fc_spread_host spread; /* the node's services, such as sending to a peer */
     struct fc_light_node *light;  /* NULL on a full node */
     struct fc_send_queue queue;   /* packets that wait for the node's uplink */
-    bool started, stopping;
-    uint64_t now_us;                /* on the node's own clock, at the current event */
+    bool started, stopping;       /* the first event has arrived; the instance is being destroyed */
+    uint64_t now_us;              /* on the node's own clock, at the current event */
     struct fc_module_timer *timers; /* sorted, with the earliest last */
     uint32_t timer_count, timer_cap;
     /* A node verifies assembled messages one at a time. This is when it will have finished the last

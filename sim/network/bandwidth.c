@@ -121,12 +121,13 @@ static uint64_t duration_us(const struct fc_network *network, const struct fc_ha
     return transmission_ns(message->size, bps) / 1000;
 }
 
-/* Queues the event for a message's arrival, and returns when its last bit arrives. That is normally
- * `last_bit_us`, but the event is delayed until `not_before_us` so that the messages on a link keep
- * their order.
+/* Queues the event for a message's arrival, and returns when its last bit arrives. That is
+ * `last_bit_us`, unless the message must be delayed: the event never comes before `not_before_us`,
+ * so that the messages on a link keep their order.
  *
- * If the receiver's downlink is limited, the event is for the first bit instead, and
- * fc_network_enter_downlink takes over from there. */
+ * The event normally marks the last bit. `length_us` then stays 0, as if the whole message arrived
+ * at once. If the receiver's downlink is limited, the event marks the first bit instead, and
+ * fc_network_enter_downlink later works out when the message is complete. */
 uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *message,
                              uint64_t last_bit_us, uint64_t not_before_us)
 {
