@@ -10,6 +10,7 @@
 
 #include "store/util/list.h"
 
+/* Whether data can cross link `index` now. */
 static bool is_passable(const struct fc_network *network, uint32_t index)
 {
     const struct fc_network_end *end = network->links[index].end;
@@ -116,9 +117,9 @@ struct fc_network_backlog fc_network_on_silence(struct fc_network *network,
 
 /* Begins or ends the link's silence if its reachability has changed.
  *
- * A link with a backlog normally stays silent until its next retransmission. `deliver_now` brings
- * that forward. It is for a node that thaws: the data had reached its machine, and only has to be
- * read. */
+ * A link that has become passable, but has a backlog, normally stays silent until its next
+ * retransmission. With `deliver_now`, the retransmission happens at once. This models a frozen node
+ * that resumes: the data has already reached its machine, and only has to be read. */
 static void update_link_state(struct fc_network *network, uint32_t index, bool deliver_now)
 {
     const struct fc_network_end *ends = network->links[index].end;
@@ -171,7 +172,7 @@ void fc_network_freeze(struct fc_network *network, uint32_t index, bool frozen)
         network->frozen_count++;
     else
         network->frozen_count--;
-    fc_network_review(network, index, true);
+    fc_network_review(network, index, true); /* on a thaw, deliver the backlogs at once */
     /* Wake a thawed node with a timer event. */
     if (!frozen)
         fc_network_timer(network, index, network->now_us);
@@ -200,6 +201,6 @@ void fc_network_reroute(struct fc_network *network)
             end[0].latency_us = (uint32_t)config->latency_us(config->ctx, end[1].node, end[0].node);
             end[1].latency_us = (uint32_t)config->latency_us(config->ctx, end[0].node, end[1].node);
         }
-        update_link_state(network, i, false);
+        update_link_state(network, i, false); /* a backlog waits for its next retransmission */
     }
 }

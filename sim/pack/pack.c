@@ -110,8 +110,9 @@ static const char *recorded_checksum(const struct fc_run_row *row, const char *p
 }
 
 /* Finds the file that the run read, and sets `input->new_path` to it. The file may have moved
- * together with the results. This tries its path relative to the results, then its path as given,
- * then its base name beside the results. A file with the wrong checksum is passed over. */
+ * together with the results, so three places are tried. For the input "maps/a.gml" and the results
+ * "out/runs.jsonl", they are "out/maps/a.gml", "maps/a.gml" and "out/a.gml". A file whose checksum
+ * differs from the recorded one is skipped. */
 static bool locate_input(void *ctx, struct fc_input *input)
 {
     const struct fc_run_row *row = ((const struct pack *)ctx)->row;
@@ -213,6 +214,8 @@ static bool pack_scenario(struct pack *pack, const char *name, struct fc_span ya
               fc_fail("%s", error.text);
     fc_yaml_finish(&root);
 
+    /* The first pass points each of the scenario's paths to the file on disk. The second pass
+     * copies that file into the archive, and points the path to the copy. */
     pack->row = row;
     ok = ok && apply_sweep(row, &scenario) && fc_inputs_each(&scenario, locate_input, pack) &&
          fc_inputs_each(&scenario, copy_input, pack);
