@@ -39,16 +39,19 @@ static bool reopen(struct fc_results *results, uint32_t index)
     return true;
 }
 
-/* Makes a newcomer wait for all earlier deltas. Closed ones are reopened, unless the node was
- * seeded with them, or their publisher has left or is dishonest. */
+/* Makes a node that starts for the first time wait for the deltas that were published earlier. A
+ * closed delta is reopened for this, unless the node was seeded with it, or its publisher has left
+ * or is dishonest.
+ *
+ * Each feed's list of open deltas must stay in order of age. Instead of inserting the reopened
+ * deltas, this function rebuilds every list as it visits all deltas, oldest first. */
 static void add_backlog(struct fc_results *results, uint32_t node)
 {
     uint64_t mask = UINT64_C(1) << node % 64;
     for (uint32_t i = 0; i < results->delta_count; i++) {
         struct fc_result_delta *delta = &results->deltas[i];
         uint32_t *newest = &results->feed_open[delta->feed];
-        /* Reopened deltas must enter their feed's list in order of age, so this loop rebuilds all
-         * the lists. Each is emptied at its feed's first delta, which has no `older` one. */
+        /* Start the feed's list afresh at its first delta, which has no `older` one. */
         if (delta->older == FC_RESULTS_NONE)
             *newest = FC_RESULTS_NONE;
         const bool was_seeded = delta->preloaded && node < results->config.seeded;
@@ -73,7 +76,7 @@ static void add_backlog(struct fc_results *results, uint32_t node)
             continue;
         delta->flight.wanted[node / 64] |= mask;
         delta->flight.have[node / 64] &= ~mask;
-        delta->wanted++;
+        delta->wanted++; /* this member counts the nodes that should get the delta */
     }
 }
 
@@ -90,9 +93,11 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
     if (results->config.no_catch_up || state->dishonest || state->left)
         return;
     if (first) {
-        state->backlog = results->delta_count;
+        state->backlog = results->delta_count; /* the deltas below this number predate the node */
         add_backlog(results, node);
     }
+    /* A seeded node's first start is part of the run's set-up, and is not measured as a
+     * catch-up. */
     if (first && node < results->config.seeded)
         return;
 

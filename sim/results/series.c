@@ -95,8 +95,10 @@ static void sample_interval(struct fc_results *results, uint64_t at_us)
     }
 }
 
-/* Marks the faults from which the nodes have recovered. Here `active` means that the fault has
- * ended, but some running node still lacks a delta that was published before that end. */
+/* Marks the faults from which the nodes have recovered. A fault is `active` during its recovery,
+ * not while it lasts: fc_results_fault_end sets the flag, and `fault_active` counts such faults.
+ * The recovery is over when no running, honest node lacks a delta that was published before the
+ * fault ended. */
 static void mark_healed_faults(struct fc_results *results)
 {
     for (uint32_t f = 0; f < results->fault_count && results->fault_active > 0; f++) {
