@@ -109,6 +109,8 @@ static void swap_in_pool(struct fc_bootstrap_run *state, struct fc_peer_pool *po
     state->pool_index[first] = b;
 }
 
+/* Handles a node's start or stop. Records when a newcomer first goes down, and keeps only running
+ * nodes in the pools. */
 void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
 {
     struct fc_bootstrap_run *state = run->bootstrap;
@@ -133,9 +135,10 @@ void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
 
 /* -- drawing ---------------------------------------------------------------------------------- */
 
-/* Adds random peers from both pools until the list has `count`, or none is left. The first
- * `undrawn[i]` nodes of pool i may be drawn, so 0 excludes a pool. A node that is drawn is swapped
- * behind them. */
+/* Adds random peers to the row's list until it has `count`, or no candidate is left. `undrawn` is
+ * indexed by DISHONEST and HONEST. The candidates are the first `undrawn[i]` nodes of pool i, so 0
+ * excludes a pool. Each node that is drawn is swapped to just after the remaining candidates, so
+ * that it cannot be drawn again. */
 static void draw_peers(struct fc_run *run, uint32_t undrawn[2], uint32_t count,
                        struct fc_eclipse_row *row)
 {

@@ -21,7 +21,8 @@ struct fc_peer_pool {
 };
 
 struct fc_newcomer {
-    bool exposed;     /* a peer on its list was dishonest or cut off */
+    /* A peer on the newcomer's list was dishonest or cut off. */
+    bool exposed;
     bool informed;    /* it has been seen to know of the honest nodes */
     bool captured;    /* at the end, no path of honest links led to it */
     uint64_t down_us; /* when it first went down, or FC_ECLIPSE_NEVER */
@@ -32,6 +33,8 @@ struct fc_newcomer {
     uint32_t wanted_count; /* the feeds in `wanted` that are not 0 */
 };
 
+/* The run's state for all three jobs. The members are grouped: drawing lists, the newcomers, the
+ * attack, and the times from which newcomers can be judged. */
 struct fc_bootstrap_run {
     /* Only for drawing lists, so that runs of different protocols get the same lists. */
     struct fc_rng rng;
@@ -50,6 +53,7 @@ struct fc_bootstrap_run {
     uint32_t links; /* how many neighbours a newcomer keeps */
     /* The node that published the first honest head. FC_NUMBERS_NONE if none has yet, or all nodes
      * start with heads. */
+
     uint32_t first_publisher;
     /* A newcomer cannot get an honest head before another node has published one. Element 0 is when
      * `first_publisher` first published. Element 1 is when a second honest node did, which is the

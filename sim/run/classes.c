@@ -181,6 +181,7 @@ struct fc_class_draw fc_classes_draw(const struct fc_classes *classes, uint32_t 
     const struct fc_class_spec *spec = fc_classes_spec(classes, node);
     if (!spec)
         return (struct fc_class_draw){0};
+    /* Each range is an array of its minimum and its maximum. */
     return (struct fc_class_draw){
         .up_bps = draw(classes, DRAW_UP, node, spec->up_bps[0], spec->up_bps[1]),
         .down_bps = draw(classes, DRAW_DOWN, node, spec->down_bps[0], spec->down_bps[1]),

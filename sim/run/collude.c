@@ -150,8 +150,10 @@ static void avoid_comparison(const struct fc_run *run, uint32_t colluder, struct
     *message = (struct fc_wire){.kind = FC_WIRE_SYNC, .sync = sync};
 }
 
-/* Nothing is pushed to a victim and it sees no sketches, so pages are its only source of records.
- */
+/* Edits a message in transit between a colluder and its victim. Pages for the victim are censored,
+ * and the victim's COMPARE requests become SYNC requests. That is enough, because colluders push
+ * nothing to a victim, so pages are its only source of their records. Returns false, which drops
+ * the message, only if memory runs out. */
 bool fc_collude_tamper(struct fc_run *run, uint32_t from, uint32_t to, struct fc_buf *bytes)
 {
     bool to_victim = fc_collude_is_victim(run, from, to);

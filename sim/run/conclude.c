@@ -123,6 +123,8 @@ static void record_stores(struct fc_run *run)
     }
 }
 
+/* Records whether a measured value meets a limit. The limit is a minimum if `at_least` is true, and
+ * otherwise a maximum. */
 static void add_expectation(struct fc_summary *summary, const char *name, const char *unit,
                             double value, double limit, bool at_least)
 {
@@ -170,14 +172,17 @@ static void check_expectations(const struct fc_run *run, struct fc_summary *summ
                         limits->speed_milli_min / 1000.0, true);
 }
 
-/* Marks the expectations about faults as met in a run without faults, such as a control run. */
+/* A run without faults, such as a control run, has no recovery to measure. This marks its
+ * expectations about faults as met, and warns that they were not checked.
+ *
+ * Newcomers normally come from `join` faults, so the same applies to the expectation "eclipsed".
+ * The exception is a run whose initial nodes join one by one (`joins`). */
 static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summary)
 {
     static const char *const about_faults[] = {"converge", "heal_bytes", "eclipsed", NULL};
     const struct fc_scenario *scenario = run->scenario;
     const bool joins = scenario->federation.start == FC_START_JOIN;
-    /* A node joins either through a `join` fault, or because the initial nodes join one by one.
-     * With neither, bootstrap lists go unused, which also deserves the warning. */
+    /* Also warn if the scenario has bootstrap lists that no newcomer will use. */
     bool should_warn = scenario->bootstrap.peers != 0 && !joins;
     if (scenario->fault_count > 0)
         return;
