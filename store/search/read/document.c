@@ -17,12 +17,15 @@
 /* -- reading from the store -------------------------------------------------------------------- */
 
 struct prefetch_request {
+    /* The replica whose rows are prefetched. */
     struct fc_search_run *part;
     const uint32_t *docs; /* numbered as in `caller`; those of other parts are skipped */
-    const struct fc_search_run *caller;
+    const struct fc_search_run *caller; /* the part that asked for the prefetch */
 };
 
-/* This and entry_key are callbacks for fc_kv_prefetch. An empty key skips the document. */
+/* Returns the key of the index row that holds the location of document `docs[index]`. Like
+ * entry_key, this is a callback for fc_kv_prefetch, and returns an empty key to skip the
+ * document. */
 static struct fc_span page_key(const void *ctx, size_t index, uint8_t key_buf[FC_KV_KEY_BYTES_MAX])
 {
     const struct prefetch_request *request = ctx;
@@ -45,6 +48,8 @@ static struct fc_span entry_key(const void *ctx, size_t index, uint8_t key_buf[F
     return fc_span(memcpy(key_buf, key.b, sizeof key.b), sizeof key.b);
 }
 
+/* Prefetches the documents' entries, and their contents too if `contents` is set. The index rows
+ * are fetched first, because they give the entries' keys. */
 void fc_run_prefetch_docs(struct fc_search_run *run, const uint32_t *docs, size_t count,
                           bool contents)
 {
@@ -107,6 +112,7 @@ void fc_run_text_finish(struct fc_run_text *text)
     fc_offer_extras_finish(&text->extras);
 }
 
+/* Reads the document's decompressed content and its supplement into `text`. */
 enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc, struct fc_run_text *text)
 {
     struct fc_index_doc location;
@@ -303,6 +309,7 @@ enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, struct fc_span 
     return err;
 }
 
+/* Sets `*matches` to whether the document's name, after fc_fold, equals `folded`. */
 enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc, struct fc_span folded,
                             bool *matches)
 {

@@ -11,7 +11,8 @@ enum { SOURCES_MAX = 8 }; /* examined for each document */
 /* An entry that has the same name as the hit, and so may be a duplicate of it. */
 struct candidate {
     struct fc_duplicate duplicate;
-    struct fc_hash identity; /* of its identifier and publisher; zero if it lacks either */
+    /* A hash of the entry's identifier and publisher, or zero if it lacks either. */
+    struct fc_hash identity;
     struct fc_span publisher, publisher_name;
     struct fc_span sources[SOURCES_MAX];
     uint32_t source_count;

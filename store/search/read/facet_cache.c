@@ -138,6 +138,8 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
     uint32_t previous = 0;
     uint16_t code = 0;
     for (size_t i = 0; i < count; i++) {
+        /* `stored` is the page's encoding of the document's values, and `code` is the cache's. If
+         * `stored` is the same as for the previous document, then so is `code`. */
         uint32_t stored = fc_facet_columns_code(fc_facet_columns_doc(row, docs[i]), facet);
         if (i == 0 || stored != previous) {
             /* The stored page has its own encoding: 0 for no value, a single small value number as
@@ -274,12 +276,16 @@ static enum fc_err update_chunk(struct fc_facet_cache *cache, struct fc_search_r
 
 /* -- counting ---------------------------------------------------------------------------------- */
 
+/* The state of count_chunk. It first counts how many documents have each code, and then turns the
+ * counts of codes into counts of values. */
 struct counting {
     const struct chunk *chunk;
     const struct fc_facet_counter *counter;
-    uint32_t hits;
-    bool inverse;                        /* the documents that are not hits are counted */
-    uint32_t *counts[FC_FACETS_INDEXED]; /* by code; NULL if constant or not wanted */
+    uint32_t hits; /* the number of hits in the chunk */
+    bool inverse;  /* the documents that are not hits are counted */
+    /* For each facet, an array of counts, indexed by code. It is NULL if the facet was not
+     * requested, or if all loaded documents have the same code. */
+    uint32_t *counts[FC_FACETS_INDEXED];
 };
 
 static void count_codes(struct counting *counting, const struct fc_docs *docs)

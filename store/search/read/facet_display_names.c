@@ -137,6 +137,7 @@ static void cache_spelling(struct fc_search_run *run, struct fc_span key, struct
     }
 }
 
+/* Returns a facet value's display name in `*name`, from the cache or by sampling documents. */
 enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
                            struct fc_span *name)
 {
