@@ -75,8 +75,11 @@ static void add_notice(struct fc_shacl_reader *reader, const struct fc_shacl_sha
     fc_buf_clear(&reader->problem);
 }
 
-/* Adds a notice for each feature of the shape that is outside SHACL Core: sh:target, sh:sparql,
- * sh:js, sh:expression and custom constraint components. */
+/* Adds a notice for each feature of the shape that is outside SHACL Core. The first loop looks for
+ * sh:target, sh:sparql, sh:js and sh:expression. The second looks for custom constraint components.
+ *
+ * Both loops use `reader->problem` as the buffer for the notice's text. That does not make the
+ * shape malformed, because add_notice clears the buffer again. */
 static void add_unchecked_notices(struct fc_shacl_reader *reader,
                                   const struct fc_shacl_shape *shape)
 {
@@ -86,8 +89,7 @@ static void add_unchecked_notices(struct fc_shacl_reader *reader,
     /* The four keywords are consecutive in their enum. */
     for (int keyword = FC_SH_TARGET; keyword <= FC_SH_EXPRESSION; keyword++) {
         if (fc_shacl_read_all(reader, shape->id, keyword).count > 0) {
-            /* This only formats the text: add_notice clears the problem, and the shape stays
-             * active. */
+            /* This call only formats the text. */
             fc_shacl_reader_reject(reader, keyword,
                                    "is not part of SHACL Core and is left unchecked", FC_RDF_NONE);
             add_notice(reader, shape, FC_SHACL_NOTICE_UNCHECKED, lead);

@@ -209,6 +209,8 @@ static bool read_closed(const struct draft *draft)
     return ok;
 }
 
+/* Sets the shapes that the constraint refers to. Rejects the current shape if a member of `list` is
+ * not a shape. `keyword` is the property to name in that message. */
 static bool set_shapes(const struct draft *draft, int keyword, struct fc_shacl_list list)
 {
     const struct fc_shacl_shape **shapes =
