@@ -145,16 +145,16 @@ static UBool on_progress(const void *context, int32_t units)
     return spend_steps(regex, regex->callback_steps) ? 1 : 0;
 }
 
+/* ICU reports only its backtracking, through a callback. It does not report the work of comparing
+ * text, so that work is estimated. The budget is charged in two ways:
+ * - Once, before the search, for comparing the pattern at each position of the text.
+ * - At each callback: CALLBACK_STEPS, plus as much again for each KiB that one comparison can cover
+ *   (`compared_bytes`). A literal covers at most the pattern's length, but a back-reference can
+ *   cover the whole text. */
 enum fc_err fc_regex_find(struct fc_regex *regex, struct fc_span text, uint64_t *steps_left,
                           bool *found)
 {
     UErrorCode status = U_ZERO_ERROR;
-    /* ICU counts only backtracking. It does not count comparing the text with a literal or with a
-     * captured group, so that work is estimated here, in two charges. Before the search, we charge
-     * for comparing the pattern at each position of the text. During the search, each callback
-     * costs CALLBACK_STEPS, and that much again for each KiB that one comparison can cover. A
-     * literal covers at most the pattern's length, but a back-reference can cover the whole
-     * text. */
     uint64_t scan_steps = text.len / STEP_BYTES;
     uint64_t compared_bytes = regex->has_back_reference ? text.len : regex->pattern_bytes;
     regex->steps_left = *steps_left;

@@ -51,7 +51,9 @@ static bool is_set_escape(char letter)
     return letter != '\0' && strchr("sSdDwWiIcCpP", letter);
 }
 
-/* Translates \p{Lu} or \p{IsGreek}, starting at the brace. */
+/* Translates a category or a block, starting at the brace. The category \p{Lu} becomes
+ * [[\p{Lu}&&\p{Age=15.0}]], and the block \p{IsGreek} becomes [[\p{Block=Greek}]]. `negated` is
+ * true for \P. */
 static void put_property(struct translation *state, bool negated)
 {
     const char *end = *state->at == '{' ? strchr(state->at, '}') : NULL;

@@ -151,6 +151,7 @@ static bool is_base64(const char *text)
 
 enum { DATE = FC_XSD_YEAR | FC_XSD_MONTH | FC_XSD_DAY };
 
+/* The datatypes whose lexical forms are checked, by their names in the XSD namespace. */
 static const struct datatype {
     const char *name;
     enum fc_xsd_kind kind;
