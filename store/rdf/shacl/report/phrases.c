@@ -344,8 +344,10 @@ static bool is_class_only(const struct fc_shacl_shape *shape)
            shape->constraints[0].component == FC_SHACL_CLASS;
 }
 
-/* Lists the member shapes of a constraint. If any of them has several requirements, they are
- * separated by semicolons. */
+/* Lists the member shapes of a constraint, joined by `conjunction`. If every member only requires a
+ * class, they share one lead: "a resource of the class A, B or C". If any member has several
+ * requirements (`compound`), commas would be ambiguous, so the list takes the form "X; or Y; or
+ * Z". */
 static void put_shapes(struct fc_violation_phrase *phrase,
                        const struct fc_shacl_constraint *constraint, const char *conjunction,
                        unsigned level)

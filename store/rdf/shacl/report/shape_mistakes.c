@@ -57,8 +57,9 @@ static const char *skip_prefix(const char *text, const char *prefix)
     return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
 }
 
-/* Whether `word` and `name` differ by at most one added, missing or replaced letter, ignoring
- * case. */
+/* Whether `word` and `name` differ by at most one added, missing or replaced letter, ignoring case.
+ * That is so if a common prefix and a common suffix cover all of the longer word but one letter.
+ * For "minCount" and "minCont", these are "minCo" and "nt". */
 static bool is_similar(struct fc_span word, const char *name)
 {
     const size_t len = strlen(name), longer = len > word.len ? len : word.len;

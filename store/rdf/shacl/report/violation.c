@@ -288,6 +288,9 @@ static void put_typed_example(struct fc_violation_phrase *phrase,
     fc_phrase_term(phrase, datatype);
 }
 
+/* Appends the sentence that says how to correct the data. It starts with the `fix` from `wordings`.
+ * For some components, that is completed with what the constraint requires, as in "Write dct:issued
+ * as a date (xsd:date)". */
 static void put_fix(struct fc_violation_phrase *phrase, const struct fc_shacl_result *result)
 {
     const struct fc_shacl_constraint *constraint = unwrap_node_constraint(result->constraint);
