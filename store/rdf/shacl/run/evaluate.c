@@ -1,6 +1,6 @@
 /* Validates a node against a shape, including the shapes that it refers to. `evaluate` checks a
- * shape's constraints and can collect results. `conforms` only answers yes or no, and remembers
- * answers in "memos", one for each pair of a node and a shape.
+ * shape's constraints and can collect results. `conforms` only answers yes or no. It stores answers
+ * in "memos", one for each "pair" of a node and a shape.
  *
  * SHACL leaves recursion undefined. Here a node conforms to a recursive shape unless a finite chain
  * of reasons shows that it does not (the greatest fixed point). Suppose that a person needs a name
@@ -9,11 +9,13 @@
  *
  * Shapes that refer to each other share a `cycle` number, which is 0 for all others. A solver works
  * on one such group with an explicit stack, so that long chains and dense cycles in the data take
- * linear time. If a pair needs others that have not been `started`, they are pushed, and it is
- * evaluated again once they are done. A pair that has been started is assumed to conform (`holds`),
- * and the pair that asked is recorded as its dependent. After a full evaluation a pair is
- * `settled`. When a pair fails, its dependents are `queued` to be evaluated again. A failure is
- * final, so this terminates.
+ * linear time. Every pair is assumed to conform (`holds`) until it fails. If A has no name:
+ * 1. A is `started`. It needs B, which is not, so B is pushed and A's outcome is discarded.
+ * 2. B needs A, which is started, so B assumes that A conforms, and is recorded as a dependent of
+ * A. B passes, and is `settled` for now.
+ * 3. A is evaluated again and fails, so its dependent B is `queued` for a recheck.
+ * 4. B is evaluated again, and fails too.
+ * A failure is final, so the solver terminates.
  *
  * A shape is "partly ignored" (`partial`) if it, or one that it refers to, has constraints that we
  * cannot check, such as SPARQL. */
@@ -24,9 +26,11 @@
 enum { MEMO_WORTH_STEPS = 64 }; /* a cheaper answer is computed again rather than stored */
 
 struct fc_shacl_solver {
-    uint32_t cycle;                /* the group of recursive shapes that it solves */
-    uint32_t current;              /* the memo being evaluated */
-    bool waiting;                  /* it needs pairs that have not been started */
+    uint32_t cycle;   /* the group of recursive shapes that it solves */
+    uint32_t current; /* the memo being evaluated */
+    /* The current pair needs pairs that have not been started. They have been pushed above it, and
+     * its evaluation will be repeated after theirs. */
+    bool waiting;
     struct fc_shacl_nodes stack;   /* indexes of the memos to evaluate */
     struct fc_shacl_nodes recheck; /* memos with a dependency that failed */
 };
@@ -220,8 +224,10 @@ static bool evaluate(struct fc_shacl_evaluator *evaluator, const struct fc_shacl
     return !check.failed;
 }
 
-/* Returns the provisional answer for a pair of the same cycle that the solver's current pair needs.
- * Schedules that pair if it has not been started, and otherwise records the dependency. */
+/* Returns the provisional answer for the pair `index`, which the solver's current pair needs. If
+ * that pair has not been started, it is pushed, and the current pair must wait. Otherwise the
+ * current pair is recorded as its dependent. No record is needed if the pair has failed, which is
+ * final, or if the current pair is waiting and will be evaluated again anyway. */
 static bool assume_conforms(struct fc_shacl_evaluator *evaluator, uint32_t index)
 {
     struct fc_shacl_solver *solver = evaluator->solver;

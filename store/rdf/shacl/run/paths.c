@@ -117,8 +117,12 @@ static bool add_if_new(struct fc_shacl_run *run, struct fc_hash_table *seen, siz
     return true;
 }
 
-/* Extends the set on top of the stack with every node that repeating the step reaches, breadth
- * first. The stack holds the distinct nodes so far up to `end`, and after them those just found. */
+/* Extends `top`, the set on top of the stack, with every node that repeating the step reaches.
+ *
+ * The search is breadth first and works in place. The result so far lies between `top.first` and
+ * `end`, and the nodes that the last round found lie above it. Each round moves the new ones among
+ * these down into the result, and drops the rest. It then takes the step from the new nodes
+ * only. */
 static struct fc_shacl_set transitive_closure(struct fc_shacl_run *run, const struct step *step,
                                               struct fc_shacl_set top)
 {

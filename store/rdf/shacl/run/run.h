@@ -35,9 +35,11 @@ struct fc_shacl_ids {
     fc_rdf_id data, background;
 };
 
-/* Caches the ids that a term of the shapes graph has in the other graphs. */
+/* Constraints name classes and predicates by their ids in the shapes graph. A binding caches the
+ * ids that one such term has in the other two graphs. A run is reused for many data graphs, so the
+ * binding is valid only while its `serial` equals the run's. */
 struct fc_shacl_binding {
-    uint64_t serial; /* of the validation for which `ids` is valid */
+    uint64_t serial;
     struct fc_shacl_ids ids;
 };
 
@@ -55,8 +57,9 @@ struct fc_shacl_memo {
     uint32_t operand;
     uint8_t kind; /* an enum fc_shacl_memo_kind */
     bool holds;   /* the answer, for CONFORMS and SUBCLASS */
-    /* For recursive shapes (evaluate.c): whether the evaluation has begun, has ended, and is queued
-     * to be repeated. */
+    /* The state of the solver for recursive shapes (evaluate.c). `started` means that the
+     * evaluation has begun, and `settled` that it has ended. `queued` means that it must be
+     * repeated, because it assumed that another node conforms, and that node has since failed. */
     bool started, settled, queued;
     /* For TARGETS, these are the answer: a range of the array `class_shapes` (tasks.h). For
      * CONFORMS with a recursive shape, `first` is instead the head of the list of memos that relied
