@@ -12,6 +12,8 @@
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 
+/* Each struct fc_rdf that is added is one "graph" of the series. In TriG, it may also contain named
+ * graphs. */
 struct fc_rdf_turtle {
     FILE *out;
     struct fc_buf text;               /* not yet written to `out` */

@@ -16,7 +16,7 @@
 
 enum { CANDIDATES_MAX = 8 };
 
-/* A concept that a word or phrase may mean. */
+/* A concept that a word or phrase may mean. The three masks have one bit for each language. */
 struct candidate {
     uint16_t concept;
     uint32_t languages; /* those in which the word has this meaning */
@@ -25,8 +25,9 @@ struct candidate {
     /* The thesaurus lists the word as a synonym for the concept, and not only as a related word.
      * Only such a candidate can become the certain meaning. */
     bool is_synonym;
-    /* The typed text begins with one of the concept's words, and either both have accents or
-     * neither has. */
+    /* The typed text begins with the whole of a word that the concept lists, as "houses" begins
+     * with "house". Both must also agree in whether they have accents. This breaks ties between
+     * candidates. */
     bool typed_in_full;
 };
 
@@ -383,19 +384,25 @@ static uint32_t weigh_candidate(const struct analysis *analysis, const struct ca
     return weight + (uint32_t)__builtin_popcount(candidate->languages);
 }
 
-/* Returns the best concept for the segment at `at`. If `specific` is true, only specific concepts
- * compete, and otherwise only ordinary ones. Returns FC_CONCEPT_NONE if none qualifies, or on a
- * tie. */
+/* Returns the best concept for the segment at `at`, or FC_CONCEPT_NONE if there is none or a tie.
+ * To compete, a candidate must:
+ * - list the exact word, if a rival does (but see narrows_exact_candidate);
+ * - be in a language that is likely for this word;
+ * - be a specific concept if `specific` is true, and otherwise an ordinary one;
+ * - list the word as a synonym, and not just as a related word;
+ * - be `supported` by a related meaning elsewhere in the query, if the word is ambiguous.
+ * weigh_candidate ranks the candidates that remain. */
 static uint16_t choose_concept(const struct analysis *analysis, const struct segment *segments,
                                size_t at, bool specific)
 {
     const struct segment *segment = &segments[at];
     uint16_t chosen = FC_CONCEPT_NONE;
     uint32_t best = 0;
+    /* An exact word of a specific concept does not rule out ordinary concepts, because one of them
+     * may still be the broader meaning. */
     const bool has_exact = has_exact_candidate(analysis, segment, at, specific);
     for (size_t i = 0; i < segment->count; i++) {
         const struct candidate *candidate = &segment->candidates[i];
-        /* If any candidate has the exact word, those that only share its stem are out. */
         if (has_exact && !candidate->exact && !narrows_exact_candidate(segment, candidate))
             continue;
         if (is_in_unlikely_language(analysis, segment, at, candidate) ||
