@@ -60,6 +60,11 @@ static bool stops_skipping(const struct fc_firsts *firsts, uint8_t c, bool at_wo
     return (c >= NON_ASCII_BIT) | (at_word_start & firsts->has[c]);
 }
 
+/* Advances `reader` to the next word that may match. The inner loop skips ASCII text, until a word
+ * begins with a wanted letter or a non-ASCII byte appears. The outer loop resumes after an accented
+ * letter inside a word, such as the "ü" of "für", because that word's first letter has already
+ * ruled it out. Any other non-ASCII character ends the scan, since it may fold to a wanted
+ * letter. */
 void fc_skip_words(const struct fc_firsts *firsts, int language, struct fc_word_reader *reader)
 {
     const uint8_t *text = reader->text.data;
