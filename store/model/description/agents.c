@@ -77,6 +77,8 @@ static bool is_europe(const char *text)
 static bool all_countries_within(struct fc_describer *describer, const struct fc_desc_node *node,
                                  unsigned levels, struct fc_desc_list *countries)
 {
+    /* Collect the countries of this node, and of the addresses and locations nested in it. The
+     * result is false only if one of them is "Europe", which names no definite country. */
     bool all_known = true;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_LOCATION);
@@ -129,9 +131,12 @@ static const char *first_valid_contact(struct fc_describer *describer,
     return found;
 }
 
-/* Returns the names of the organisation that a person or a vCard belongs to. It is given either as
- * one node, or as literal names. These are read from the raw statements, so their cost is charged
- * to the work budget here. */
+/* Returns the names of the organisation that a vCard or a person belongs to. The vocabulary tables
+ * have no separate meaning for that relation, so it is looked up by name in the node as parsed.
+ *
+ * The value is either one node that describes the organisation, or a list of literal names. Reading
+ * literals in this way bypasses fc_desc_objects_of, so they are charged here to the budget that
+ * limits the work for one document. */
 static struct fc_desc_texts organisation_of(struct fc_describer *describer,
                                             const struct fc_stmt_node *node)
 {
@@ -170,6 +175,7 @@ static void read_agent_node(struct fc_describer *describer, const struct fc_desc
     agent->country = fc_desc_country(describer, node);
     agent->email = first_valid_contact(describer, node, FC_PROP_EMAIL, fc_contact_email);
     agent->phone = first_valid_contact(describer, node, FC_PROP_PHONE, fc_contact_phone);
+    /* The agent's URL is the first address that is a web URL (`true`). */
     fc_desc_add_addresses(describer, &urls, node,
                           FC_PROPS(FC_PROP_URL, FC_PROP_HOMEPAGE, FC_PROP_PAGE), true);
     agent->url = urls.count > 0 ? *(const char **)urls.items : NULL;
@@ -194,8 +200,11 @@ static bool is_identified(const struct fc_desc_agent *agent)
     return agent->iri || agent->names.count > 0 || agent->email || agent->phone || agent->url;
 }
 
-/* Gaia-X offerings and DCAT catalogues often have their provider's id, so that one node describes
- * both. The provider's name is then the legal name, or a name besides the preferred title. */
+/* Reads an agent whose node is also the offer's own node. This happens because Gaia-X offerings and
+ * DCAT catalogues often use their provider's id as their own.
+ *
+ * The node then has the names of both. The preferred title belongs to the offer. The agent gets the
+ * legal name or, if there is none, the titles that other properties state. */
 static void read_shared_node(struct fc_describer *describer, struct fc_desc_agent *agent)
 {
     struct fc_desc_objects titles =
@@ -281,7 +290,8 @@ static int compare_agents(const void *a, const void *b)
     return order ? order : fc_desc_compare(left->url, right->url);
 }
 
-/* RDF has no order, so authors are listed as schema:creditText names them: "A; B". */
+/* Puts the authors in the order in which schema:creditText names them, as in "A; B". RDF itself has
+ * no order. Each author found is swapped to the front, behind the `placed` authors found before. */
 static void order_authors(struct fc_describer *describer, struct fc_desc_agent *agents,
                           uint32_t count)
 {

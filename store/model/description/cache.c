@@ -4,8 +4,10 @@
 
 #include "store/util/quick_hash.h"
 
-/* The kinds of slot. PROPERTY + 1 and CLASS + 1 are for names without an IRI. The kind for a code
- * list is CODE + its enum fc_code_list. */
+/* A slot's kind says which lookup it answers, because one text can have several answers:
+ * - 1 and 2: a property, by its IRI and by its bare name;
+ * - 3 and 4: a class, by its IRI and by its bare name;
+ * - CODE + n: a code in the list whose enum fc_code_list is n. */
 enum { PROPERTY = 1, CLASS = 3, CODE = 5 };
 
 /* Returns the slot for a text, or NULL if it cannot be cached. On a miss, the caller must store the

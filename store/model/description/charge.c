@@ -218,8 +218,10 @@ static const char *written_unit_of(struct fc_describer *describer, const struct 
         (parse_period_count(fc_span_str(periods)) > 1 || is_fractional_count(fc_span_str(periods))))
         period = fc_desc_printf(describer, "%s %.*s", periods, UNIT_BYTES, period);
 
-    /* The quantity supplies whichever of unit and period is missing. If `unit` ends in a period
-     * and the quantity does not, the quantity is the unit. */
+    /* The reference quantity can stand for either the unit or the period. The three cases are:
+     * - unit "month" and quantity "100 GB": the unit is really the period, giving "100 GB/month";
+     * - no unit: the quantity is the unit;
+     * - unit "GB", quantity "3 month" and no period: the quantity is the period. */
     if (unit && quantity && read_unit(fc_span_str(unit)).period &&
         !read_unit(fc_span_str(quantity)).period) {
         period = unit;
@@ -230,6 +232,7 @@ static const char *written_unit_of(struct fc_describer *describer, const struct 
         period = quantity;
     }
 
+    /* Join the two, unless one is missing or the unit already includes a period. */
     if (!unit || !period)
         return unit ? unit : period;
     if (read_unit(fc_span_str(unit)).period)
@@ -344,6 +347,8 @@ static enum fc_charge_type implied_type(const struct unit *unit)
     return unit->period ? FC_CHARGE_RECURRING : FC_CHARGE_UNSTATED;
 }
 
+/* Fills in the members that are derived from the charge's texts: the amount as a number, the parts
+ * of the written unit, and the type if none was stated. */
 void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_charge *charge)
 {
     const struct unit unit =
