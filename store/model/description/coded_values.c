@@ -252,8 +252,9 @@ static void add_preferred(struct fc_describer *describer, struct fc_desc_list *v
     }
 }
 
-/* Adds a licence, unless the list has it or one of its versions. A version replaces its family:
- * "CC-BY-4.0" replaces "CC-BY". */
+/* Adds a licence that has a code, keeping only its most specific form. If the list has the family
+ * "CC-BY", the version "CC-BY-4.0" replaces it. If the list has the same licence already, or a
+ * version of the family being added, nothing changes. */
 static void add_license(struct fc_describer *describer, struct fc_desc_list *values,
                         struct fc_desc_value value)
 {
@@ -268,8 +269,12 @@ static void add_license(struct fc_describer *describer, struct fc_desc_list *val
     fc_desc_append(describer, values, &value, sizeof value);
 }
 
-/* Adds the licence that a value is, and those that its labels mention. Returns false if there are
- * none. */
+/* Adds the known licences that one value names, and returns false if it names none. These are the
+ * value's own code, and any licences mentioned in the prose of its labels, as in "Available under
+ * CC BY 4.0 or ODbL".
+ *
+ * If the prose also restricts the use, that is recorded in `describer->restriction` for
+ * distributions.c. */
 static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_list *values,
                                struct fc_desc_value value)
 {
@@ -297,7 +302,9 @@ static bool add_named_licenses(struct fc_describer *describer, struct fc_desc_li
     return value.code || found.count > 0;
 }
 
-/* Every licence that is named counts, so that a closed one cannot hide behind an open one. */
+/* Returns a node's licences. Every known licence counts, wherever it is named, so that a closed one
+ * cannot hide behind an open one. An unknown licence is kept only if it comes from the preferred
+ * property (add_preferred). */
 struct fc_desc_values fc_desc_licenses(struct fc_describer *describer,
                                        const struct fc_desc_node *node)
 {

@@ -28,8 +28,10 @@ struct fc_desc_object {
     uint32_t len;              /* of the text or the node's id, as written */
     uint16_t synonym_rank;     /* among synonyms of the property, the lowest is preferred */
     uint8_t property;          /* enum fc_property */
-    bool is_used;              /* a field has used it, so it is left out of `other_texts` */
-    bool is_plain_text;        /* `text` has been converted to plain text */
+    /* Set when a field of the description has taken this text. The texts that remain unused are
+     * collected in `other_texts` for the full-text search. */
+    bool is_used;
+    bool is_plain_text; /* `text` has been converted to plain text */
 };
 
 struct fc_desc_objects {
@@ -39,18 +41,27 @@ struct fc_desc_objects {
 
 enum { FC_DESC_FINGERPRINT_LEVELS = 4, FC_DESC_PROPERTY_WORDS = (FC_PROP_COUNT + 63) / 64 };
 
+/* One RDF node, as the steps see it. Besides its objects, it holds marks and cached results that
+ * individual steps leave on it. */
 struct fc_desc_node {
     const struct fc_stmt_node *source; /* the node as parsed, with its original property names */
     struct fc_desc_objects objects;    /* by property, then by rank, then in canonical order */
     uint64_t properties[FC_DESC_PROPERTY_WORDS]; /* a bit for each enum fc_property that it has */
-    /* Hashes of its statements to each depth, by which blank nodes are sorted; 0 until computed. */
+    /* A blank node has no id, so nodes.c sorts it by a hash of its content. Element n covers its
+     * statements and n further levels of nested blank nodes. It is 0 until computed. */
     uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS];
     enum fc_term_class class;
     uint32_t visit_mark; /* equals the describer's once the current traversal has reached it */
-    bool located;        /* hosting.c has visited it and found where it is */
-    bool is_subject;     /* it is among the document's subjects */
-    bool is_hidden;      /* its texts are not searched */
-    bool is_listed;      /* it has been added to the distributions */
+    /* hosting.c has found a location on this node or behind its links. */
+    bool located;
+    /* The node is one of the things that the document describes, though not necessarily the main
+     * subject. */
+    bool is_subject;
+    /* The node is technical data, such as a proof, so other_texts.c keeps its texts out of the
+     * search. */
+    bool is_hidden;
+    /* distributions.c has already listed the node as a file or service. */
+    bool is_listed;
 
     /* Some nodes only wrap values: a language map such as {"en": "Water", "de": "Wasser"}, or
      * NGSI-LD's {"type": "Property", "value": 5}. The first reference to such a node is replaced by
@@ -59,7 +70,9 @@ struct fc_desc_node {
     const struct fc_stmt_value *wrapped;    /* a wrapper's values; else NULL */
     const struct fc_stmt_value *inlined_at; /* the reference that was replaced; else NULL */
 
-    /* The last results of reading it as a value (with that code list) and as a policy, or NULL. */
+    /* Many statements may refer to one node, so two results are cached, and are NULL until then.
+     * `cached_value` is the node as fc_desc_value read it, using the code list `cached_value_list`.
+     * `cached_policy` is the node read as an ODRL policy. */
     const struct fc_desc_value *cached_value;
     int cached_value_list;
     const struct fc_desc_policy *cached_policy;
@@ -71,12 +84,13 @@ struct fc_desc_list {
     uint32_t count, capacity;
 };
 
+/* The state while one document is being described. */
 struct fc_describer {
     struct fc_arena *arena;
     struct fc_desc_cache *cache; /* may be NULL */
     const struct fc_statements *statements;
-    const struct fc_document_extras *extras; /* may be NULL */
-    struct fc_description *result;           /* the result */
+    const struct fc_document_extras *extras; /* linked entries; may be NULL */
+    struct fc_description *result;           /* the description being filled in */
     struct fc_desc_node *nodes;              /* indexed by the `number` of the parsed node */
     /* The subject that the entry is about, and the credential that states it. Either may be
      * NULL. */
@@ -173,9 +187,10 @@ struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_d
 /* An array of properties that ends with FC_PROP_OTHER, which is 0. */
 #define FC_PROPS(...) ((const enum fc_property[]){__VA_ARGS__, FC_PROP_OTHER})
 
-/* Calls `read` for the node and, unless that returns true, for the nodes that it refers to by the
- * properties `via`, up to `hops` away. With `find_all` it goes on to the other nodes after a
- * success. */
+/* A depth-first search through the graph. `read` is called once for each node reached, and returns
+ * true if it found what it wanted there. Otherwise the search follows the node's properties in
+ * `via` (made with FC_PROPS), up to `hops` links from the start. The first success ends the search,
+ * unless `find_all` is set, in which case the other branches are searched too. */
 struct fc_desc_search {
     const enum fc_property *via;
     bool (*read)(struct fc_describer *describer, struct fc_desc_node *node, void *ctx);
@@ -302,8 +317,9 @@ void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_char
 
 /* -- the steps, mostly in files of the same names ---------------------------------------------- */
 
-/* Sets the kind by which signed rules validate an entry, and the subject that has it (subject.c).
- * All releases must agree on it, so corrections go into fc_describe_subject. */
+/* Makes the first choice of the main subject, and sets the entry's kind, such as "service"
+ * (subject.c). The kind decides which of the governors' rules validate the entry, so all releases
+ * must agree on it. Improvements therefore go into fc_describe_subject. */
 void fc_describe_kind(struct fc_describer *describer);
 
 /* Chooses the main subject and its issuer. */
