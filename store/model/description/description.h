@@ -126,7 +126,8 @@ struct fc_description {
     /* Issuers besides its own, whose credentials describe what it refers to. */
     struct fc_desc_strings other_issuers;
 
-    /* Links to other entries (store/model/description/supplement.h). */
+    /* The next members report on the other entries that this one links to by IRI, such as its
+     * provider's. Their statements are merged into this description (supplement.h). */
     bool has_links;
     struct fc_desc_strings links;          /* all IRIs that were looked up */
     struct fc_desc_strings assembled_from; /* the keys of the entries that added statements */

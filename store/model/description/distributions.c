@@ -149,7 +149,9 @@ enum { RANK_DOWNLOAD, RANK_LINK, RANK_DATA_SERVICE, RANK_VIEWER, RANK_DOCUMENT, 
 
 static uint32_t rank_of(struct fc_describer *describer, const struct fc_desc_distribution *file)
 {
-    /* The formats of RANK_DATA_SERVICE, RANK_VIEWER and RANK_DOCUMENT, which includes media. */
+    /* The three strings list the format codes of RANK_DATA_SERVICE, RANK_VIEWER and RANK_DOCUMENT,
+     * in that order. Images, sound and video count as documents. Each code has a space on both
+     * sides, so that strstr matches only whole codes. */
     static const char *const formats[] = {
         " WFS_SRVC WCS_SRVC ATOM REST API SPARQLQ ODATA ",
         " WMS_SRVC WMTS_SRVC MAP_SRVC MAP_PRVW HTML XHTML ",
@@ -312,6 +314,9 @@ static void warn_of_relative_urls(struct fc_describer *describer)
     }
 }
 
+/* Builds the list of distributions, which has the files first and the services after them. The
+ * files may be sorted twice: by title and address to give them stable numbers, and finally by rank
+ * for display. */
 static void list_distributions(struct fc_describer *describer)
 {
     const struct fc_desc_node *dataset = dataset_of(describer);

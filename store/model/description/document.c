@@ -130,6 +130,7 @@ static enum fc_err read_document(const struct request *request, struct fc_span b
     return err;
 }
 
+/* Reads a document that is to be published, without its facts. */
 enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out, struct fc_error *error)
 {
     return read_document(&(struct request){0}, bytes, out, error);
@@ -166,6 +167,7 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
     return FC_OK;
 }
 
+/* Reads a document that is to be published, and lists its facts too. */
 enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
                                  struct fc_error *error)
 {
@@ -178,6 +180,7 @@ enum fc_err fc_document_describe_with(struct fc_span bytes, const struct fc_docu
     return read_document(&(struct request){.with_facts = true, .extras = extras}, bytes, out, NULL);
 }
 
+/* Reads a stored entry, and passes its searchable texts to `each`. */
 enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
                               void (*each)(void *ctx, const struct fc_document_text *text),
                               void *ctx)
@@ -186,6 +189,7 @@ enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
     return read_document(&request, bytes, out, NULL);
 }
 
+/* Reads a stored entry for display. It is like fc_document_index, but lists the facts too. */
 enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
                              void (*each)(void *ctx, const struct fc_document_text *text),
                              void *ctx)
@@ -193,6 +197,7 @@ enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
     return fc_document_show_cached(NULL, bytes, NULL, out, each, ctx);
 }
 
+/* Like fc_document_index, but fills in only the part of the summary that the index needs. */
 enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span bytes,
                                      const struct fc_document_extras *extras,
                                      struct fc_document *out,
@@ -224,6 +229,8 @@ enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span 
     return read_document(&request, bytes, out, NULL);
 }
 
+/* Reads a document that is to be published, and builds its description with the warnings for the
+ * publisher. Most of the summary is skipped. */
 enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
                               struct fc_document *out, struct fc_error *error)
 {
