@@ -230,8 +230,12 @@ static int compare_jurisdictions(const void *a, const void *b)
     return order != 0 ? order : fc_desc_compare(left->party, right->party);
 }
 
-/* Builds the result from the sorted list. If no seat has a known country, the seat counts as
- * unstated and its items are dropped. The same goes for the headquarters. */
+/* Builds the result from the sorted list, and works out which roles are stated, denied or not
+ * mentioned. Sets of roles are bit masks.
+ *
+ * add_provider adds a seat and headquarters even if their countries are unknown. If no seat at all
+ * has a known country, those placeholders are dropped here, and the seat counts as not mentioned.
+ * The same goes for the headquarters. */
 static struct fc_desc_jurisdictions finish_jurisdictions(struct collector *collector)
 {
     const unsigned required_roles =

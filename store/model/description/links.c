@@ -214,8 +214,11 @@ static void add_copy(struct fc_describer *describer, struct fc_desc_list *list, 
                            fc_desc_copy(describer, (const char *)text.data, text.len));
 }
 
-/* Records that a link added no statements. `hit_limit` is false if there is no such entry, and true
- * if the link had to be skipped. Whatever was skipped may have named a governing law. */
+/* Records that a link added no statements. `hit_limit` is false if no entry has that IRI. It is
+ * true if a limit or a failed graft made us skip the link.
+ *
+ * A skipped entry or a missing legal document might have named a country whose law applies.
+ * `law_unresolved` tells jurisdictions.c that its list is therefore incomplete. */
 static void leave_unresolved(struct assembly *assembly, const struct link *link, bool hit_limit)
 {
     struct fc_description *about = assembly->describer->result;

@@ -175,8 +175,14 @@ struct mapping {
     uint32_t count, position;
 };
 
-/* Adds an object for each value, flattening lists, language maps and wrappers. `language` is NULL
- * outside a map or wrapper. Inside one, it is the map's key, or "" if there is no tag. */
+/* Adds an object for each value in a linked list; the first pass only counts them. Three kinds of
+ * value are replaced by their contents: an RDF list, a language map and an NGSI-LD wrapper.
+ *
+ * `language` has two jobs. Being non-NULL, it says that we are inside a map or wrapper, where no
+ * further one is unpacked. If it is not "", it is also the language tag for the texts, such as "de"
+ * for {"de": "Wasser"}.
+ *
+ * `ordered` says that the values come from a list or a plain JSON array, and so get positions. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the nesting of JSON */
 static void add_objects(struct mapping *mapping, const struct fc_stmt_value *value,
                         const char *language, bool ordered)
