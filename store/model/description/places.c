@@ -153,7 +153,9 @@ static int compare_areas(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct fc_bbox));
 }
 
-/* Puts the code of a country before its labels, and names a known city that has no label. */
+/* Adds a label that the document leaves implicit. A city that the gazetteer knows by its IRI gets
+ * its name, if it has no label. A country gets its code, such as "DE", in front of its other
+ * labels. */
 static void complete_labels(struct fc_describer *describer, struct fc_desc_value *place)
 {
     struct fc_gazetteer_place known =

@@ -21,6 +21,8 @@
 
 enum { PRICE_LEVELS_MAX = 4 }; /* of offers within offers */
 
+/* The prices found so far: finished plans (struct fc_desc_plan), and loose charges (struct
+ * fc_desc_charge). */
 struct prices {
     struct fc_desc_list plans;
     struct fc_desc_list ungrouped; /* charges that are not part of a plan yet */
@@ -71,8 +73,12 @@ static int compare_charges(const void *a, const void *b)
     return order;
 }
 
-/* The first plan has the cheapest charge of each kind. Every other charge makes one more plan, in
- * which it replaces the charge of its kind: listing all combinations could take for ever. */
+/* Turns loose charges into plans called `name`, and appends these to `plans`.
+ *
+ * The first plan has the cheapest charge of each kind. Every other charge makes one more plan, in
+ * which it replaces the charge of its kind. With set-up fees of 50 and 80, and monthly fees of 10
+ * and 20, the plans are 50+10, 80+10 and 50+20. Listing all combinations could take exponential
+ * time. */
 static void group_into_plans(struct fc_describer *describer, struct fc_desc_list *ungrouped,
                              const char *name, struct fc_desc_list *plans)
 {
@@ -148,8 +154,12 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
                         const struct fc_desc_charge *parent_price, unsigned levels,
                         struct prices *out);
 
-/* Adds to `out` the prices of the nodes in `links`. `node_price` is what the node that has these
- * links states itself; its amount may be missing. */
+/* Adds to `out` the prices of the nodes that `links` point to. `node_price` is the price that the
+ * linking node states itself, perhaps without an amount.
+ *
+ * Details pass in both directions. The nested prices inherit from `node_price`. And a nested node
+ * without a price may fill in what `node_price` lacks, as in {"price": 10, "priceSpecification":
+ * {"priceCurrency": "EUR"}}. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static void read_nested_prices(struct fc_describer *describer, struct fc_desc_objects links,
                                struct fc_desc_charge *node_price, unsigned levels,
@@ -210,6 +220,8 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
                         struct prices *out)
 {
     struct fc_desc_charge node_price = fc_desc_read_charge(describer, node);
+    /* `inner` collects all that this node contributes to `out`. `bundle` collects only its price
+     * components, which then become one plan in `inner`. */
     struct prices inner = {0}, bundle = {0};
     const struct fc_desc_charge currency_only = {.currency = parent_price->currency};
     const bool repeats_parent =
@@ -227,7 +239,9 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
     if (bundle.ungrouped.count > 0)
         add_plan(describer, &inner.plans, fc_desc_first_scalar(describer, node, FC_PROP_TITLE),
                  bundle.ungrouped);
-    const bool is_bundle = inner.plans.count > 0; /* its own price is a total at best */
+    /* A bundle's own price is at best the total of its components, so it is not a further
+     * charge. */
+    const bool is_bundle = inner.plans.count > 0;
 
     for (const enum fc_property *property = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER, FC_PROP_PRICING);
          *property; property++)
@@ -361,9 +375,12 @@ static struct fc_desc_plans sort_plans(struct fc_desc_list plans)
     return (struct fc_desc_plans){plans.items, plans.count};
 }
 
-/* A callback for fc_desc_search. Sets the flag at `ctx` to whether the node says that it is free of
- * charge, and returns whether it says either way. If the main subject's price type is "free", its
- * prices are dropped with a warning. */
+/* A callback for fc_desc_search. It sets the flag at `ctx` to whether the node calls itself free of
+ * charge, and returns false if the node does not say.
+ *
+ * A node can say so with the price type "free", or with a flag such as schema:isAccessibleForFree.
+ * That price type may contradict a non-zero main charge. On the offer itself the type wins, and all
+ * plans are dropped with a warning. On a nested node the type is ignored. */
 static bool apply_free_flag(struct fc_describer *describer, struct fc_desc_node *node, void *ctx)
 {
     struct fc_description *about = describer->result;
