@@ -54,8 +54,12 @@ static bool has_entry_key(const struct fc_describer *describer, const struct fc_
            fc_desc_compare(fc_desc_id(node), describer->statements->key) == 0;
 }
 
-/* Ranks a candidate for the main subject; lower is better. Having the entry's key breaks a tie.
- * Outside credentials, it also lifts a node of unknown class to the rank of a participant. */
+/* Ranks a candidate for the main subject; lower is better. The rank of its class is doubled, which
+ * leaves the lowest bit to break a tie in favour of the candidate whose id, or whose credential's
+ * id, is the entry's key.
+ *
+ * A node that has the key but neither a known class nor a credential ranks like a participant.
+ * Otherwise its own provider would become the main subject. */
 static unsigned rank_of(const struct fc_describer *describer, const struct fc_desc_node *node,
                         const struct fc_desc_node *credential, enum fc_term_class class)
 {
@@ -204,7 +208,7 @@ static void keep_to_one_issuer(struct fc_describer *describer)
     fc_desc_remap_nodes(describer);
 }
 
-/* -- kinds that signed rules do not know ------------------------------------------------------- */
+/* -- formats that fc_describe_kind does not recognise -- */
 
 /* Returns the value of the named property if that is exactly one node, else NULL. */
 static const struct fc_stmt_node *node_named(const struct fc_stmt_node *node, const char *name)

@@ -188,7 +188,8 @@ struct fc_desc_texts fc_desc_descriptions(struct fc_describer *describer,
 }
 
 /* Whether a node under this property usually states its address in a member, as in {"@id": "urn:t",
- * "url": "https://..."}. Under other properties, the node's IRI is the address. */
+ * "url": "https://..."}. Under other properties, the node's IRI is the address, and its members are
+ * consulted only if it has no IRI. */
 static bool has_address_inside(enum fc_property property)
 {
     return property == FC_PROP_ENDPOINT || property == FC_PROP_TERMS ||
@@ -219,6 +220,8 @@ static const char *address_of(struct fc_describer *describer, struct fc_desc_obj
     return address ? address : fc_desc_id(object->node);
 }
 
+/* Appends the URL or other address of each value of the properties. With `web_only`, anything but a
+ * web URL is skipped and marked as unused, which leaves it to the full-text search. */
 void fc_desc_add_addresses(struct fc_describer *describer, struct fc_desc_list *strings,
                            const struct fc_desc_node *node, const enum fc_property *properties,
                            bool web_only)
