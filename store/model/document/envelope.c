@@ -147,6 +147,7 @@ static void disclose(struct opener *opener, const struct fc_json_view *payload, 
 {
     enum fc_err err = fc_sd_jwt_disclose(opener->arena, payload, text);
     opener->envelope->has_sd_jwt = true;
+    /* Each disclosure ends with a tilde. If there are any, they cost one unit together. */
     if (text.len > 0 && memchr(text.data, '~', text.len))
         opener->budget_spent++;
     if (err != FC_OK) {

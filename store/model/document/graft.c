@@ -174,8 +174,9 @@ static struct fc_stmt_node *find_or_add_target(struct grafter *grafter, struct p
 {
     if (node->target)
         return node->target;
-    /* A draft is a node with the builder's bookkeeping. With `false`, an id that is not an IRI
-     * makes a new node instead of matching one of the document's. */
+    /* Find the document's node with this id, or add one. With `false`, an id such as "42" that is
+     * not an IRI always gives a new node, because it means nothing outside its own document. The
+     * result is a draft, which is a node with the builder's bookkeeping. */
     struct fc_stmt_draft *draft = fc_stmt_node(
         &grafter->builder, node->id ? fc_span_str(node->id) : (struct fc_span){0}, false);
     if (!draft)
@@ -230,7 +231,9 @@ static void add_types(struct grafter *grafter, struct fc_stmt_node *node)
     node->types = types;
 }
 
-/* Inserts the packed properties that the node lacks in front of its original ones. */
+/* Adds the packed properties that the node lacks, and skips the others. `original` is the node
+ * before any were added. Each new property is linked in after the previous new one, and in front of
+ * the original list. */
 static void add_properties(struct grafter *grafter, struct fc_stmt_node *node)
 {
     struct fc_unpack *in = &grafter->in;
