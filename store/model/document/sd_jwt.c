@@ -61,8 +61,10 @@ static enum fc_err decode_disclosures(struct disclosures *disclosures, struct fc
     return fc_buf_check(&disclosures->bytes);
 }
 
-/* Finds the unused claim with this hash and this many elements, and marks it as placed. Returns its
- * element after the salt, or NULL. */
+/* Finds the unused disclosure with this hash, and marks it as placed. `elements` is 3 to ask for an
+ * object's member, [salt, name, value], and the name is then returned. It is 2 to ask for an
+ * array's item, [salt, value], and the value is returned. Returns NULL if there is no such
+ * disclosure. */
 static const struct fc_json_view *take_claim(struct disclosures *disclosures,
                                              const struct fc_json_view *hash, uint32_t elements)
 {

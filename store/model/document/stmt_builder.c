@@ -480,8 +480,10 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *builder,
 
     for (const struct fc_ld_name *type = item->types; type; type = type->next)
         add_type(builder, draft, type->iri);
-    /* An item has no property twice. So as long as all the node's properties were added by this
-     * loop (before == added_here), the next one is new, and need not be searched for. */
+    /* `added_here` counts the properties that this loop has added to the node. The node may also
+     * get properties from other items with the same id. As long as it has not (before ==
+     * added_here), the next property must be new, because one item never repeats a property.
+     * add_values can then skip its search. */
     uint32_t added_here = 0;
     for (const struct fc_ld_property *property = item->properties.first; property;
          property = property->next) {

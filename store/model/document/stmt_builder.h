@@ -46,6 +46,10 @@ struct fc_stmt_draft {
     bool is_subject, is_credential;
 };
 
+/* The state while one graph is built. Besides the nodes, the builder collects three things for
+ * struct fc_statements: which node each part of the envelope becomes, the URLs of the JSON-LD
+ * contexts, and the issuers of the credentials. Each issuer gets a bit, with which the values in
+ * its credentials are tagged. */
 struct fc_stmt_builder {
     struct fc_arena *arena;
     struct fc_stmt_tables *tables;
@@ -58,6 +62,8 @@ struct fc_stmt_builder {
     /* A Bloom filter of the addresses in `parts`, which saves the lookup for most other objects. */
     uint64_t part_bits;
     struct fc_stmt_table urls; /* removes duplicates from the next two lists */
+    /* The URLs of the contexts and namespaces that the document names, and of the contexts that
+     * could not be loaded. */
     struct fc_stmt_list context_urls, unknown_contexts;
     /* The drafts of all nodes, the drafts of the top-level nodes, and the ids of the issuers. */
     struct fc_stmt_list nodes, top_nodes, issuers;
