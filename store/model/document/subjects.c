@@ -22,7 +22,9 @@ enum {
 struct lister {
     struct fc_stmt_builder *builder;
     struct fc_statements *out;
-    struct fc_stmt_list subjects; /* pairs: a node, then its credential or NULL */
+    /* Each subject takes two consecutive items: its node, and then the credential that it is a
+     * subject of, or NULL. */
+    struct fc_stmt_list subjects;
     struct fc_stmt_list credentials;
     uint8_t *visited; /* by node number, in the current pass */
 };

@@ -123,10 +123,12 @@ struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *nam
     const struct fc_vocabulary_slot *slot = find_best_match(name, false, &misspelt);
     if (!slot)
         return (struct fc_property_meaning){.property = FC_PROP_OTHER};
-    /* The rank decides between several properties with the same meaning: the lowest is preferred.
-     * It follows the order of the vocabularies, and then the order of the synonyms in a row. There
-     * is one exception. If a name has no IRI and was found in a specific vocabulary, it ranks last,
-     * even after the fallback table. */
+    /* If a node has several properties with the same meaning, the one with the lowest rank is
+     * preferred. A rank has two parts. The major one, `group`, is the vocabulary's position in the
+     * list. The minor one is the name's position among its synonyms.
+     *
+     * A name without an IRI that was found in a specific vocabulary is only a guess. It goes into
+     * an extra group after all others, even the fallback table. */
     unsigned group = !name->iri && slot->vocabulary != FALLBACK ? VOCABULARIES : slot->vocabulary;
     const bool is_shown = slot->meaning > FC_PROP_IGNORED; /* neither ignored nor FC_PROP_OTHER */
     return (struct fc_property_meaning){
