@@ -68,6 +68,8 @@ static enum fc_err find_entry(const struct fc_contexts *contexts, struct fc_span
 enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span url,
                              struct fc_buf *out)
 {
+    /* `false` also accepts a built-in context that only approximates the published one. The NULL
+     * folder below selects the snapshot of the operator's contexts. */
     enum fc_err err = fc_contexts_find_built_in(url, false, out);
     if (err == FC_E_MISSING && contexts)
         err = find_file(NULL, url, out);

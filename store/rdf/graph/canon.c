@@ -171,6 +171,7 @@ static enum fc_err list_labels(const struct fc_canon_state *state, uint32_t **la
 static void report_limit(const struct fc_canon_state *state, struct fc_error *error)
 {
     if (state->too_deep)
+        /* fc_rdf_say sets the error's text. The two zeros mean that it has no line or column. */
         fc_rdf_say(error, 0, 0,
                    "cannot canonicalize: a chain of indistinguishable blank nodes is longer than "
                    "the limit of %d",

@@ -18,7 +18,10 @@ struct fc_rdf_held {
     char texts[];                 /* the text and then the extra, each NUL-terminated */
 };
 
-enum { FC_RDF_RECENT_SLOTS = 256 }; /* slots in the cache of recently interned IRIs */
+/* Documents repeat a few IRIs, such as predicates, very often. A small direct-mapped cache of
+ * recently interned IRIs finds them without hashing their whole text. This is its number of
+ * slots. */
+enum { FC_RDF_RECENT_SLOTS = 256 };
 
 /* A slot of the cache of recent IRIs. The IRI's last four bytes and its length are compared before
  * its full text. */
