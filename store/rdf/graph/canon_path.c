@@ -89,7 +89,9 @@ static const struct fc_canon_digest *hash_related_cached(struct fc_canon_state *
                                                          char position)
 {
     const struct fc_canon_node *node = &state->nodes[node_index];
-    /* The hash depends on the first of these that the node has. */
+    /* hash_related identifies the node by its canonical label, else by its temporary label, else by
+     * its first-degree hash, for which `class_id` stands. `label_kind` becomes the index of the one
+     * that applies. */
     const uint32_t numbers[] = {node->label, node->temporary_label, node->class_id};
     uint16_t label_kind = 0;
     while (label_kind < 2 && numbers[label_kind] == FC_CANON_NONE)
@@ -266,11 +268,14 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
     struct fc_buf best = {0}, path = {0}, best_order = {0};
     uint32_t issued_before = state->issued_count;
     enum fc_err err = FC_OK;
+    /* If the order cannot matter, write the only path straight to the output. `best` is still
+     * empty, so nothing is pruned. */
     if (count == 1 || are_interchangeable(state, parent, neighbours, count))
         return build_path(state, neighbours, count, hash_input, &best);
     if (has_too_many_permutations(state, neighbours, count))
         return FC_E_BOUND;
 
+    /* Try each order, remember the smallest path, and take the try's temporary labels back. */
     do {
         fc_buf_clear(&path);
         err = build_path(state, neighbours, count, &path, &best);

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+/* Records a syntax error and its position, without trailing white space. Only the first error is
+ * kept. */
 void fc_rdf_say(struct fc_error *error, unsigned line, unsigned column, const char *format, ...)
 {
     va_list args;
