@@ -335,8 +335,8 @@ static struct fc_rdf_recent *recent_slot(struct fc_rdf_terms *terms, struct fc_s
 
 _Static_assert(FC_RDF_RECENT_SLOTS == 1 << 8, "eight bits are left");
 
-/* Charges another use of a known term to the text budget. Returns false if the budget is too
- * small. */
+/* For a caller that remembers a term's id and uses it again without interning it. The use is still
+ * charged to the text budget. Returns false if the budget is too small. */
 bool fc_rdf_again(struct fc_rdf *rdf, fc_rdf_id id)
 {
     uint32_t len = rdf->terms.list[id]->text_len;
@@ -346,7 +346,9 @@ bool fc_rdf_again(struct fc_rdf *rdf, fc_rdf_id id)
     return true;
 }
 
-/* Looks for an IRI in the cache of recent IRIs only, and charges a hit to the text budget. */
+/* A fast path to try before fc_rdf_intern. If the IRI is in the cache of recent IRIs, this sets
+ * `*id`, charges the text budget and returns true. False does not mean that the graph lacks the
+ * IRI. */
 bool fc_rdf_recall(struct fc_rdf *rdf, struct fc_span iri, fc_rdf_id *id)
 {
     struct fc_rdf_terms *terms = &rdf->terms;
@@ -411,6 +413,8 @@ static bool find_stored(const struct fc_rdf_terms *terms, const struct fc_rdf_he
     return false;
 }
 
+/* Finds or adds a term of the parent dictionary. Only the pointer is stored, so the parent must
+ * keep the term alive. */
 enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *stored,
                                 fc_rdf_id *id)
 {
