@@ -151,9 +151,9 @@ static void record_publication(struct fc_bootstrap_run *state, uint32_t node, ui
     }
 }
 
-/* Handles a head of an honest feed at newcomer `index`. The head counts only if it has at least the
- * wanted version. A feed whose wanted version is 0 is not waited for, but any of its heads counts
- * as a first head. */
+/* Handles a head of an honest feed that newcomer `index` has accepted. A head older than
+ * `wanted[feed]` is stale, and is ignored. Any other head ends the wait for a first head, and is
+ * crossed off in `wanted`. When the last wanted feed is crossed off, the newcomer has all heads. */
 static void on_full_node_accepted(struct fc_run *run, uint32_t index, uint32_t feed,
                                   fc_version version)
 {
@@ -183,6 +183,8 @@ void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_ve
     bool is_newcomer = state->newcomer_of[node] != FC_NUMBERS_NONE;
     if (is_own_feed && is_newcomer)
         return; /* its own head does not count */
+    /* A light node tracks only whether it knows some honest head, and reports that through
+     * fc_eclipse_got_head. */
     if (run->fleet.light)
         fc_light_learn(run->fleet.light, node, FC_KNOWS_HEAD);
     else if (is_newcomer)

@@ -103,8 +103,9 @@ uint32_t fc_run_newcomers(const struct fc_scenario *scenario)
     return count;
 }
 
-/* Applies an act to the operator of each of the fault's nodes, through a random node that knows
- * that operator. */
+/* Calls `act` for the operator of each of the fault's nodes, with a random honest node as `via`. An
+ * operator is skipped if that node cannot submit records or does not know the operator. Revoked
+ * operators are skipped too, unless `include_revoked` is set. */
 static void apply_to_owners(struct fc_run *run, const struct fc_active_fault *fault,
                             void (*act)(struct fc_run *run, uint32_t owner, uint32_t via),
                             bool include_revoked)
@@ -148,7 +149,7 @@ static void revoke(struct fc_run *run, uint32_t owner, uint32_t via)
 void fc_fault_revoke(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    apply_to_owners(run, fault, revoke, false);
+    apply_to_owners(run, fault, revoke, false); /* skip revoked owners */
 }
 
 static void remove_feed(struct fc_run *run, uint32_t owner, uint32_t via)
@@ -160,7 +161,7 @@ static void remove_feed(struct fc_run *run, uint32_t owner, uint32_t via)
 void fc_fault_remove(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    apply_to_owners(run, fault, remove_feed, true);
+    apply_to_owners(run, fault, remove_feed, true); /* revoked owners too */
 }
 
 /* Removes the earliest of the participants that joined during the run, and stops their nodes for
@@ -188,8 +189,8 @@ static void admit(struct fc_run *run, uint32_t owner, uint32_t via)
 }
 
 /* A readmission or recovery gives a feed a new incarnation, which its owner must open by signing a
- * first head. Each does so at its own node, once the certificate has arrived there. This polls
- * until all have. */
+ * first head. An owner can do that only once the new certificate has reached its own node. This
+ * function therefore has the fault called again, until every owner has succeeded. */
 static void open_incarnations(struct fc_run *run, const struct fc_active_fault *fault,
                               enum fc_phase phase)
 {
@@ -203,14 +204,14 @@ static void open_incarnations(struct fc_run *run, const struct fc_active_fault *
 void fc_fault_readmit(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (phase == FC_PHASE_BEGIN)
-        apply_to_owners(run, fault, admit, true);
+        apply_to_owners(run, fault, admit, true); /* revoked owners too */
     open_incarnations(run, fault, phase);
 }
 
 void fc_fault_renew(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    apply_to_owners(run, fault, admit, false);
+    apply_to_owners(run, fault, admit, false); /* skip revoked owners */
 }
 
 /* Replaces the certificate with one that expires almost at once. */
@@ -219,6 +220,7 @@ static void expire_certificate(struct fc_run *run, uint32_t owner, uint32_t via)
     fc_world_admit_for(run->fleet.world, owner, via, 1);
 }
 
+/* The certificates expire when the fault begins, and are renewed when it ends. */
 void fc_fault_expire(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     apply_to_owners(run, fault, phase == FC_PHASE_END ? admit : expire_certificate, false);

@@ -235,8 +235,9 @@ void fc_fault_end_outages(struct fc_run *run)
 
 /* -- transit through separated sites ---------------------------------------------------------- */
 
-/* Flags the sites that a fault separates: those of its nodes, and all that it selects by name or
- * country. */
+/* Flags the sites that a partition or isolation separates from the rest. They are the sites of the
+ * fault's nodes, and the sites that it selects by name or by country, even if those have no
+ * nodes. */
 static void flag_separated(struct fc_run *run, const struct fc_active_fault *fault, bool *sites)
 {
     const struct fc_topology *topology = &run->topology;
@@ -251,6 +252,7 @@ static void flag_separated(struct fc_run *run, const struct fc_active_fault *fau
             regions[topology->sites[site].region] = true;
     }
 
+    /* Add every site of a selected country, and the sites that are selected by name. */
     for (uint32_t i = 0; pick->kind == FC_PICK_COUNTRIES && i < pick->count; i++)
         for (uint32_t j = 0; j < topology->region_count; j++)
             regions[j] = regions[j] || strcmp(topology->regions[j], pick->countries[i]) == 0;
@@ -275,9 +277,11 @@ void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *
     static const char code[] = "transit";
     const struct fc_site *sites = run->topology.sites;
     struct fc_transit transit;
-    /* A complete graph (`whole`) has no transit. Partitions into random `parts` are not checked.
-     * Neither are repetitions and random faults, which are numbered after the scenario's own,
-     * because a check walks every route. */
+    /* The check walks every route, so it is skipped where it would say little:
+     * - in a complete graph (`whole`), whose routes have no intermediate sites;
+     * - for repetitions and random faults, which are numbered after the scenario's own faults;
+     * - for a partition into random `parts`;
+     * - once the warning has been given. */
     if (run->topology.whole || fault->index >= run->scenario->fault_count ||
         fault->spec.parts > 1 || fc_warnings_find(&run->warnings, code))
         return;
