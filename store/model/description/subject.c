@@ -208,7 +208,7 @@ static void keep_to_one_issuer(struct fc_describer *describer)
     fc_desc_remap_nodes(describer);
 }
 
-/* -- formats that fc_describe_kind does not recognise -- */
+/* -- formats that fc_describe_kind does not recognise ------------------------------------------ */
 
 /* Returns the value of the named property if that is exactly one node, else NULL. */
 static const struct fc_stmt_node *node_named(const struct fc_stmt_node *node, const char *name)
