@@ -148,8 +148,12 @@ static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
     return FC_OK;
 }
 
-/* Determines the numbers of nodes that depend on the topology, and validates the scenario with
- * them. */
+/* Determines the sizes of the classes and of the federation, where they depend on the topology, and
+ * validates the scenario with them. The number of nodes is the first of these that applies:
+ * 1. The scenario's federation.nodes, if it is not 0.
+ * 2. The default placement's `each`, times its number of sites or countries.
+ * 3. The sum of the classes' sizes, if count_classes finds one.
+ * 4. One node for each site or country of the default placement. */
 enum fc_err fc_run_count_nodes(struct fc_run *run)
 {
     struct fc_scenario *scenario = &run->own;
@@ -160,7 +164,6 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
         err = restrict_to_largest_component(run);
     if (err == FC_OK)
         err = count_classes(run, &sum);
-    /* Unless it is stated, the number of nodes follows from the classes, or else from the sites. */
     if (err == FC_OK && *nodes == 0 && each == 0)
         *nodes = sum;
     if (err == FC_OK && *nodes == 0)
@@ -179,6 +182,8 @@ enum fc_err fc_run_count_nodes(struct fc_run *run)
 
 /* -- placing ---------------------------------------------------------------------------------- */
 
+/* Sets `run->site_of` for the group's initial nodes, and warns about sites or countries that are
+ * left out. */
 static enum fc_err place_group(struct fc_run *run, uint32_t group)
 {
     struct fc_placement placement;
@@ -241,7 +246,7 @@ static enum fc_err find_first_nodes(struct fc_run *run)
     run->first_at = malloc(run->topology.node_count * sizeof *run->first_at);
     if (!run->first_at)
         return FC_E_NOMEM;
-    /* FC_TOPOLOGY_NONE */
+    /* Fill the array with FC_TOPOLOGY_NONE. */
     memset(run->first_at, 0xff, run->topology.node_count * sizeof *run->first_at);
     for (uint32_t i = 0; i < run->scenario->federation.nodes; i++)
         if (run->first_at[run->site_of[i]] == FC_TOPOLOGY_NONE)
@@ -338,6 +343,7 @@ void fc_run_describe_node(struct fc_run *run, uint32_t node, const char *name)
     fc_results_site(run->results, node, site->name);
 }
 
+/* Frees all that placing the nodes has allocated. */
 void fc_run_unplace(struct fc_run *run)
 {
     fc_underlay_destroy(run->underlay);

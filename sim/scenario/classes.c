@@ -59,8 +59,10 @@ struct fc_class_spec fc_scenario_class(const struct fc_scenario *scenario, uint3
     return spec;
 }
 
-/* The running total of the shares is rounded, so that shares that add up to 100 % take all nodes.
- */
+/* A class's share is not rounded by itself. The running total of the shares is rounded instead, so
+ * that shares that add up to 100 % take exactly all nodes. For example, two halves of 5 nodes get 3
+ * and 2. The remaining nodes go to the class without a size (FC_PICK_ALL), or else to
+ * FC_CLASS_OTHER. */
 bool fc_scenario_class_sizes(const struct fc_scenario *scenario, uint32_t *sizes)
 {
     uint64_t nodes = scenario->federation.nodes, nodes_by_count = 0, nodes_by_share = 0,
