@@ -107,8 +107,8 @@ static int decimals_for(double value, int digits)
     return decimals > 6 ? 6 : decimals;
 }
 
-/* `half` is half the width of the confidence interval. Below 5e-7, it rounds to 0 in six
- * decimals. */
+/* A struct fc_figure is the mean of `count` values. Its `half` is half the width of the confidence
+ * interval. An interval below 5e-7 is shown as 0, because at most six decimals are printed. */
 void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
 {
     if (figure->count == 0) {
@@ -144,6 +144,7 @@ static const char *format_cell(const struct fc_means *table, const struct settin
                                uint32_t column, char out[CELL_SIZE])
 {
     if (column < table->set_count) {
+        /* Take the string number `column` from the NUL-separated list. */
         struct fc_span rest = fc_buf_span(&setting->sets), set = rest;
         for (uint32_t i = 0; i <= column; i++)
             set = fc_span_take(&rest, 0);
@@ -159,7 +160,9 @@ static const char *format_cell(const struct fc_means *table, const struct settin
     return columns[column].title;
 }
 
-/* The width of a column; 0 if there are several rows and all have the same text in it. */
+/* Returns the width of a column, including a gap of two spaces. Returns 0, which hides the column,
+ * if there are several rows and all have the same text in it. `first` is the first setting that has
+ * runs. */
 static int width_of(const struct fc_means *table, const struct setting *first, uint32_t column)
 {
     char first_cell[CELL_SIZE], cell[CELL_SIZE];
@@ -181,6 +184,8 @@ static void print_row(const struct fc_means *table, const struct setting *settin
                       const int *widths, bool is_header, FILE *out)
 {
     char cell[CELL_SIZE];
+    /* The spaces that fill up the previous cell. They are printed with the next cell, so that no
+     * line ends in spaces. */
     int padding = 0;
     for (uint32_t i = 0; i < column_count(table); i++) {
         if (widths[i] == 0)
