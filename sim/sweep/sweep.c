@@ -51,8 +51,8 @@ bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *
     return false;
 }
 
-/* Appends the path of a file, a NUL and its checksum to the buffer `ctx`, unless they are there
- * already. */
+/* Adds an input file to the buffer `ctx`, whose hash becomes the sweep's id. Each entry there is a
+ * path, a NUL and a struct fc_checksum. A path that is listed already is skipped. */
 static bool append_input_checksum(void *ctx, struct fc_input *input)
 {
     struct fc_buf *seen = ctx;

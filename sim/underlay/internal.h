@@ -43,7 +43,8 @@ struct fc_underlay {
     uint32_t pair_count, pair_cap;
     struct fc_buf paths;           /* edges of the short routes, as uint32_t */
     struct fc_hash_map pair_index; /* low and high -> index into pairs */
-    /* By arc: when its queue will be empty. NULL if no edge has a speed. */
+    /* Messages queue at the slowest arc of their route. For each arc, this holds when its queue
+     * will be empty. It is NULL if no edge has a speed. */
     uint64_t *free_ns;
 
     /* Pending traffic between adjacent sites, indexed like topology->neighbours. Allocated on first

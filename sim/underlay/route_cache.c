@@ -23,8 +23,9 @@ static uint32_t direction_from(const struct fc_edge *edge, uint32_t site)
     return edge->a == site ? 0 : 1;
 }
 
-/* Adds the traffic of both directions to the edges and borders of a route that starts at `site`. A
- * site without a country is skipped: the border is between the countries before and after it. */
+/* Adds traffic to the edges and borders along a route that starts at `site`. `pending[0]` travelled
+ * along the route, and `pending[1]` in the opposite direction. A site without a country is skipped:
+ * the border is between the countries before and after it. */
 static void flush_route(struct fc_underlay *underlay, uint32_t site, struct fc_route route,
                         const struct fc_volume pending[2])
 {
@@ -70,6 +71,7 @@ static void flush_direct(struct fc_underlay *underlay, uint32_t site)
         uint32_t low = site < other ? site : other, high = site < other ? other : site;
         struct fc_volume pending[2] = {{0}};
         struct fc_route route;
+        /* Routes start at the lower site, so traffic from the higher one has direction 1. */
         pending[site > other ? 1 : 0] = underlay->direct[slot];
         bool found = fc_routes_find(underlay->routes, low, high, &route);
         assert(found);
