@@ -8,7 +8,6 @@
 #define FC_STORE_SEARCH_READ_HIT_CACHE_H
 
 #include "store/model/description/document.h"
-/* Returns an entry's display fields. */
 #include "store/util/cache.h"
 #include "store/util/crypto.h"
 
