@@ -210,8 +210,10 @@ static struct slot *find_slot(struct slot *slots, size_t slot_count, uint32_t ha
     return NULL;
 }
 
-/* Stores the versions of the scan's next rows, in three loops that each prefetch for the next.
- * Returns false at the end of the scan. */
+/* Reads up to BATCH rows from the scan, and caches each row's version for the document with the
+ * same short hash. The first loop reads the rows, the second finds where each version belongs, and
+ * the third stores it. Each loop prefetches the memory that the next one needs. Returns false at
+ * the end of the scan. */
 static bool join_batch(const struct filling *filling, struct slot *slots, size_t slot_count,
                        struct fc_kv_scan *scan)
 {
@@ -225,11 +227,13 @@ static bool join_batch(const struct filling *filling, struct slot *slots, size_t
         rows[row_count].hash = fc_get_be32(scan->key.data + KEY_HASH_OFFSET);
         __builtin_prefetch(first_slot(slots, slot_count, rows[row_count].hash));
     }
+
     for (size_t i = 0; i < row_count; i++) {
         const struct slot *slot = find_slot(slots, slot_count, rows[i].hash);
         rows[i].cached = slot && slot->hash ? version_of(filling, slot->doc) : NULL;
         __builtin_prefetch(rows[i].cached);
     }
+
     /* join_versions has cleared the versions, so one that is set came from another row with the
      * same short hash. */
     for (size_t i = 0; i < row_count; i++)

@@ -29,8 +29,10 @@ enum {
 
 /* -- walking the store ------------------------------------------------------------------------- */
 
-/* The state of one request. A walk goes through the rows of ranges, and collects in `found` the
- * documents that are in the set `ranges.docs`. */
+/* The state of one request for a page or a filter. A walk reads the rows of some ranges, and
+ * collects in `found` the documents that are in the set `ranges.docs`. A page passes over the first
+ * `skip` of these documents, and stops when it has `wanted`. A filter collects all of them.
+ * sort_page does not walk, but uses `skip` and `wanted` in the same way. */
 struct walk {
     struct fc_key_ranges ranges;
     bool backward;
@@ -284,8 +286,8 @@ static enum fc_err sort_page(const struct walk *walk, const struct fc_docs *docs
     return err;
 }
 
-/* Sets the ranges' ranks, and returns a sorted copy for the caller to free, or NULL if out of
- * memory. */
+/* Returns a copy of the ranges in ascending order, which the caller frees, or NULL if out of
+ * memory. It also sets the `rank` of each original range to its position in that order. */
 static struct fc_key_range *sort_ranges(const struct fc_key_ranges *ranges)
 {
     struct fc_key_range *sorted = calloc(ranges->count + 1, sizeof *sorted);
@@ -314,7 +316,9 @@ static enum fc_err walk_to_page(struct walk *walk, const struct fc_key_range *so
     if (err != FC_OK)
         return err;
 
-    walk->ranges.by_time = false; /* the page needs no times */
+    /* The page lists only participants and key hashes. Clearing `by_time` makes read_position skip
+     * the lookups of version and time. */
+    walk->ranges.by_time = false;
     for (size_t i = 0; err == FC_OK && i < count; i++) {
         struct fc_key_position position;
         if (i >= walk->found_count)
@@ -468,7 +472,11 @@ static bool increment_bytes(uint8_t *bytes, size_t len)
     return false;
 }
 
-/* Splits a range that contains the mark into the versions before, at and after the mark's. */
+/* Splits range `at`, which contains the mark `after`, so that each piece can be kept or dropped as
+ * a whole. For example, a mark in version 5 splits versions 3-8 into three ranges:
+ * - versions 3-4, which are dropped;
+ * - the key hashes of version 5 that follow the mark's, which are kept;
+ * - versions 6-8, which are kept. */
 static enum fc_err split_range(struct fc_key_ranges *ranges, size_t at,
                                const struct fc_news_mark *after)
 {
@@ -484,7 +492,8 @@ static enum fc_err split_range(struct fc_key_ranges *ranges, size_t at,
     fc_put_be64(range[1].last.version, after->version);
     fc_put_be64(range[2].first.version, after->version + 1);
 
-    /* In the mark's version, only the key hashes after the mark's are kept. */
+    /* Start the middle range at the mark's key hash plus 1. If the addition overflows, no hash
+     * follows the mark's, and that range is dropped. */
     memcpy(range[1].first.key_hash, after->key_hash.b, sizeof after->key_hash);
     range[0].kept = false;
     range[1].kept = increment_bytes(range[1].first.key_hash, sizeof after->key_hash);
