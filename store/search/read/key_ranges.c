@@ -9,7 +9,8 @@
 
 enum { BATCH = 512 };
 
-/* A document's cached sort key. `hash` is only the start of its key hash, so keys may tie. */
+/* A document's cached sort key. Keys are compared by `rank`, then `version`, then `hash`. `hash` is
+ * only the first four bytes of the entry's key hash, so keys may tie. */
 struct sort_key {
     fc_version version;
     uint32_t rank; /* of its range */
@@ -192,6 +193,8 @@ enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t st
             window.high = sample.keys[high];
 
         err = fill_window(&pass, 1, &window);
+        /* The window has the ranks from `below` up to `below + count`. Check that the whole page
+         * lies among them. */
         found = err == FC_OK && window.keys && window.below <= start &&
                 start + count <= window.below + window.count;
         if (found)

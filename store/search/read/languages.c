@@ -84,6 +84,7 @@ static enum fc_err language_bits(struct fc_search_run *run, int language,
 
     struct fc_docs_bits *loaded = spoken ? calloc(run->merged_count + 1, sizeof *loaded) : NULL;
     enum fc_err err = loaded ? FC_OK : FC_E_NOMEM;
+    /* The mask UINT64_MAX prefetches the term's rows in all chunks. */
     fc_run_prefetch_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), UINT64_MAX);
     for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
         struct fc_index_key key =
@@ -133,7 +134,7 @@ enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier, struc
     struct fc_docs *with_term = fc_docs_create();
     if (!with_term)
         return FC_E_NOMEM;
-    fc_run_pending(run, tier, term, false, with_term);
+    fc_run_pending(run, tier, term, false, with_term); /* false: not a prefix */
 
     /* Start with all documents that have the term, and remove those of each wanted language. What
      * remains has none of the languages, and is left out. */

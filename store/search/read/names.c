@@ -127,7 +127,7 @@ static enum fc_err find_by_name(struct fc_search_run *run, const void *ctx, stru
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(from.b, from.len - 4));
     for (uint32_t i = 0; i < max && fc_kv_scan_next(&scan) && scan.key.len == from.len; i++)
         fc_docs_add(docs, fc_get_be32(scan.key.data + scan.key.len - 4));
-    fc_run_pending(run, FC_TAG_NAME, name, false, docs);
+    fc_run_pending(run, FC_TAG_NAME, name, false, docs); /* false: not a prefix */
     return fc_kv_scan_end(&scan);
 }
 

@@ -128,6 +128,8 @@ enum fc_err fc_run_find_chunks(struct fc_search_run *run)
     return fc_kv_scan_end(&scan);
 }
 
+/* Returns the index in `run->merged_chunks` of the first chunk whose number is at least `chunk`, or
+ * `run->merged_count` if there is none. */
 size_t fc_run_chunk_position(const struct fc_search_run *run, uint32_t chunk)
 {
     return fc_lower_bound(i, run->merged_count, run->merged_chunks[i] < chunk);
@@ -171,7 +173,7 @@ static enum fc_err find_item_docs(struct fc_search_run *run, const void *ctx, st
     fc_run_prefetch_item(run, tag, item, UINT64_MAX);
     for (size_t at = 0; at < run->merged_count && err == FC_OK; at++)
         err = fc_run_item_chunk(run, tag, run->merged_chunks[at], item, docs);
-    fc_run_pending(run, tag, item, false, docs);
+    fc_run_pending(run, tag, item, false, docs); /* false: not a prefix */
     return err;
 }
 
@@ -219,6 +221,8 @@ enum fc_err fc_run_prefix_chunk(struct fc_search_run *run, uint32_t chunk, struc
         err = may_have_tails(run, chunk, &may_have);
     if (!may_have)
         return err;
+
+    /* Scan again, this time for the tail rows, whose keys have another prefix. */
     from = fc_tail_key(fc_index_span(&from));
     return add_prefix_rows(run, chunk, &from, docs, &has_large_row);
 }
