@@ -62,7 +62,9 @@ struct selection {
     uint32_t wanted;
     struct named_doc *names; /* with capacity for twice `wanted`, and one more */
     size_t count;
-    bool trimmed; /* the first `wanted` names are sorted, and all others must beat one of them */
+    /* Whether names have been dropped. If so, the first `wanted` names are sorted, and a new name
+     * is added only if it beats the worst of them. */
+    bool trimmed;
 };
 
 /* Sorts the names in ascending order, and drops those that cannot be on the page. */
@@ -206,6 +208,7 @@ static struct cached_walk *get_cached_walk(struct fc_search_run *run, bool ascen
     return walk;
 }
 
+/* Collects the matches among the documents that a walk passes. */
 struct collector {
     /* The matches as plain bitmaps, one for each element of `run->merged_chunks`. A chunk is a
      * range of 65,536 document numbers. */
@@ -275,11 +278,16 @@ static enum fc_err walk_merged(struct fc_search_run *run, struct selection *sele
     struct collector collector = {calloc(run->merged_count + 1, sizeof *collector.found),
                                   selection->names, selection->wanted};
     enum fc_err err = collector.found ? FC_OK : FC_E_NOMEM;
+
+    /* Expand the matches into bitmaps, which are faster to test. */
     for (size_t i = 0; err == FC_OK && i < run->merged_count; i++)
         fc_docs_open(run->found, run->merged_chunks[i], &collector.found[i]);
+
+    /* Test the cached documents before reading any rows. */
     for (size_t i = 0; walk && i < walk->count && err == FC_OK && collector.wanted > 0; i++)
         err = collect_if_match(run, &collector, walk->docs[i]);
 
+    /* Choose the row at which to start reading. */
     if (from) {
         at = fc_index_key_name(fc_span(from->name, from->len), from->doc);
     } else if (walk && walk->count > 0) {

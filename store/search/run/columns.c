@@ -136,7 +136,8 @@ struct top_list {
     uint32_t wanted, count;
     enum fc_column column;
     uint32_t flip; /* XORed into values; all ones for ascending order */
-    bool full;     /* list[wanted - 1] is the one to beat */
+    /* Whether `wanted` documents have been found. If so, a new one must beat list[wanted - 1]. */
+    bool full;
 };
 
 struct page {
@@ -187,7 +188,8 @@ static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
         trim_top_list(top);
 }
 
-/* The best score among the page's documents that can follow the cursor. */
+/* Returns the highest score in the page that can still rank after the paging cursor. All of the
+ * page's documents are examined, whether they match or not, so the result is an upper bound. */
 static uint32_t best_score(const struct top_list *top, uint32_t page, const uint8_t *values)
 {
     uint32_t best = 0, limit = top->after.score;
@@ -206,6 +208,7 @@ static uint32_t best_score(const struct top_list *top, uint32_t page, const uint
 /* Considers those of `docs` that lie in the page, newest first. */
 static void consider_page(struct top_list *top, const struct fc_docs *docs, const struct page *page)
 {
+    /* `bound.doc` is the page's last document number, so `first` is its first. */
     uint32_t list[FC_COLUMN_PAGE], first = page->bound.doc + 1 - FC_COLUMN_PAGE;
     uint8_t scratch[FC_COLUMN_PAGE_BYTES];
     const uint8_t *values = fc_column_page_values(page->row, scratch);

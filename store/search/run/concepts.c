@@ -114,7 +114,7 @@ static void add_forms(struct fc_search_run *run, const struct fc_concept_word *w
                                      .group = saved_origin.group,
                                      .language = word->language};
     while (terms.len > 0)
-        fc_run_mark(run, fc_span_take(&terms, ' '), false);
+        fc_run_mark(run, fc_span_take(&terms, ' '), false); /* false: not a prefix */
     if (run->form_count > first)
         run->origins[first].following = (uint8_t)(run->form_count - first - 1);
     run->origin = saved_origin;
@@ -140,7 +140,9 @@ static void report_words(struct fc_search_run *run, uint16_t concept, enum conce
     }
 }
 
-/* Adds the words of `more` that `words` lacks. Both are in the order of their numbers. */
+/* Merges the word list `more` into `words`, without duplicates. Both lists are sorted by word
+ * number. As in append_word, data[0] of an element is that number, and data[1] is the length of the
+ * terms that follow. */
 static enum fc_err merge_word_lists(struct fc_buf *words, struct fc_span more)
 {
     struct fc_buf joined = {0};
