@@ -98,17 +98,21 @@ static void collect_first_letters(struct search *search)
             fc_firsts_add(&search->firsts, (uint8_t)run->forms[i].text[0]);
 }
 
-/* This and the following find_ functions return true once they have filled in the reason. */
+/* Finds the first word or phrase of `text` that matches one of the query word's forms. Like the
+ * other find_ functions, it returns true if it has filled in the reason. */
 static bool find_in_text(const struct search *search, struct fc_span text, int language)
 {
     const struct fc_search_run *run = search->run;
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
     for (;;) {
+        /* Skip the words whose first letter rules out a match. */
         if (!search->inside)
             fc_skip_words(&search->firsts, language, &reader);
         if (!fc_word_next(&reader, &word))
             return false;
+        /* Try each form. A phrase is tried at its first form, and phrase_end checks its other
+         * forms. */
         for (uint32_t i = 0; i < run->form_count; i += 1 + run->origins[i].following) {
             const struct fc_origin *origin = &run->origins[i];
             if (!is_wanted(search, origin))

@@ -44,7 +44,7 @@ static enum fc_err find_labelled_docs(struct fc_search_run *run, const void *ctx
         const uint32_t chunk = run->merged_chunks[at];
         err = fc_run_prefix_chunk(run, chunk, fc_index_key_item(tag, chunk, any), docs);
     }
-    fc_run_pending(run, tag, any, true, docs);
+    fc_run_pending(run, tag, any, true, docs); /* true: match by prefix */
     return err;
 }
 
@@ -239,9 +239,11 @@ static enum fc_err suggest_properties(struct fc_search_run *run)
     return err;
 }
 
-/* Fills in the result's suggested filters. They normally come from the complete matches. If the
- * page has only partial hits, which lack some of the words, the best of those are used. There are
- * no facets then, so their kinds are suggested too. */
+/* Fills in the result's suggested filters, which are normally based on the complete matches.
+ *
+ * A search without complete matches may still show partial hits, which lack some of the words. The
+ * suggestions are then based on the partial hits with the most words. Such a result has no facets,
+ * so if those hits are of at least two kinds, their kinds are suggested as filters too. */
 enum fc_err fc_run_suggest(struct fc_search_run *run)
 {
     struct fc_docs *found = run->found, *levels[FC_UNITS_MAX + 1];
@@ -257,8 +259,8 @@ enum fc_err fc_run_suggest(struct fc_search_run *run)
     while (err == FC_OK && words_max > 0 && fc_docs_count(levels[words_max]) == 0)
         words_max--;
     if (err == FC_OK && words_max > 0) {
-        /* The best partial hits stand in for the matches. From three words on, those with one word
-         * less do too. */
+        /* Let the hits with the most words stand in for the matches. If they have three words or
+         * more, include the hits that have one word fewer. */
         run->found = levels[words_max > 2 ? words_max - 1 : words_max];
         if (!fc_query_has_field(run->query, FC_QUERY_KIND))
             err = suggest_values(run, run->units[0].typed, FC_FACET_KIND, 2);

@@ -154,7 +154,9 @@ static bool area_intersects(struct fc_span area, const void *ctx)
     return false;
 }
 
-/* Removes the documents that have several areas, none of which intersects the box. */
+/* Corrects the test by overall extent, for documents with several areas. A box over France lies
+ * within the extent of a dataset on Portugal and Poland, but touches neither of its areas. This
+ * removes such documents from `docs`. */
 static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_column_box *box,
                                   struct fc_docs *docs)
 {

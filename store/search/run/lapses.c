@@ -43,10 +43,12 @@ static enum fc_err list_pending_lapses(const struct fc_search_run *run, struct f
     return fc_buf_check(list);
 }
 
-/* Adds the documents of one chunk (a range of document numbers) that have a current lapse. Each
- * scheme has two ranges of rows: the lapses with an open start (INT32_MIN), and all others.
- * `example` serves only to build the key prefix, which selects the scheme and one of those
- * ranges. */
+/* Adds to `bits` the documents of one chunk (a range of document numbers) that have a lapse which
+ * includes today.
+ *
+ * A scheme's rows form two groups, with different key prefixes, and one call scans one group. If
+ * `example->first` is INT32_MIN, it scans the lapses with an open start. Otherwise it scans all the
+ * others. `example->scheme` selects the scheme. */
 static enum fc_err add_merged_lapses(struct fc_search_run *run, uint32_t chunk,
                                      const struct fc_lapse *example, struct fc_docs_bits *bits)
 {
