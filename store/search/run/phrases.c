@@ -120,7 +120,7 @@ static enum fc_err keep_phrases(struct fc_search_run *run, struct fc_docs *docs,
         return FC_OK;
 
     size_t count = fc_docs_up(docs, 0, list, FC_PHRASE_DOCS_MAX);
-    fc_run_prefetch_docs(run, list, count, true);
+    fc_run_prefetch_docs(run, list, count, true); /* true: with their contents */
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         bool stays = true, has;
         err = fc_run_content(run, list[i], &text);
@@ -158,7 +158,7 @@ static enum fc_err check_within_budget(struct fc_search_run *run, const struct f
     struct fc_run_text text = {0};
     enum fc_err err = FC_OK;
     uint32_t list[64];
-    merge_cached(run->slice->checks, key, sets, false);
+    merge_cached(run->slice->checks, key, sets, false); /* only load */
     fc_docs_minus(docs, sets[CHECKED]);
     if (fc_docs_count(docs) == 0)
         return FC_OK;
@@ -167,7 +167,7 @@ static enum fc_err check_within_budget(struct fc_search_run *run, const struct f
         const size_t count = fc_docs_up(docs, 0, list, sizeof list / sizeof list[0]);
         if (count == 0)
             break;
-        fc_run_prefetch_docs(run, list, count, true);
+        fc_run_prefetch_docs(run, list, count, true); /* true: with their contents */
         for (size_t i = 0; i < count; i++) {
             bool has = false;
             if (run->slice->bytes_left > 0)
@@ -185,7 +185,7 @@ static enum fc_err check_within_budget(struct fc_search_run *run, const struct f
                 fc_docs_add(sets[MATCHING], list[i]);
         }
     }
-    merge_cached(run->slice->checks, key, sets, true);
+    merge_cached(run->slice->checks, key, sets, true); /* store the progress */
     fc_run_text_finish(&text);
     return err;
 }
@@ -205,6 +205,7 @@ static enum fc_err keep_phrase_with_cache(struct fc_search_run *run, struct fc_p
     struct fc_docs *docs = NULL, *sets[FC_TIERS] = {fc_docs_create(), fc_docs_create()};
     memcpy(key.text, fc_run_value(run, term).data, term->len);
 
+    /* Set `docs` to the matches that have all of the phrase's words, and check their texts. */
     enum fc_err err = FC_E_NOMEM;
     if (sets[CHECKED] && sets[MATCHING])
         err = fc_run_words(run, term, NULL, &docs);
@@ -225,6 +226,7 @@ static enum fc_err keep_phrase_with_cache(struct fc_search_run *run, struct fc_p
     return err;
 }
 
+/* Narrows `run->found` to the documents that satisfy all of the query's phrases. */
 enum fc_err fc_run_phrases(struct fc_search_run *run)
 {
     if (run->slice) {

@@ -192,13 +192,16 @@ static enum fc_err try_edits(struct respelling *state)
         bool end = at == state->word.len;
         size = end ? 1 : letter_bytes_at(state->word, at);
         size_t next = at + size < state->word.len ? letter_bytes_at(state->word, at + size) : 0;
+        /* Delete the letter. */
         if (!end)
             err = try_replacement(state, at, at + size, "", 0);
+        /* Swap the letter with the next one. */
         if (err == FC_OK && !end && next > 0 && size + next <= sizeof swapped) {
             memcpy(swapped, word + at + size, next);
             memcpy(swapped + next, word + at, size);
             err = try_replacement(state, at, at + size + next, swapped, size + next);
         }
+        /* Insert each letter of the alphabet, and also substitute it. */
         for (const char *c = alphabet; *c && err == FC_OK; c += letter_bytes(c)) {
             err = try_replacement(state, at, at, c, letter_bytes(c));
             if (err == FC_OK && !end)
@@ -218,9 +221,12 @@ static bool has_digit(struct fc_span word)
     return false;
 }
 
-/* Edit distance over the sorted dictionary: each letter of a word has a row of distances to the
- * prefixes of the typed word, and the next word reuses the rows of their common prefix
- * (Damerau-Levenshtein, as in fc_word_edits). */
+/* The state for computing the Damerau-Levenshtein distance, as in fc_word_edits, from the typed
+ * `word` to each word of the dictionary. rows[i][j] is the number of edits between the first i
+ * bytes of the dictionary word and the first j bytes of the typed word.
+ *
+ * The dictionary is sorted, so neighbours share a prefix, whose rows are reused. After "station",
+ * the word "status" needs new rows only for "u" and "s". */
 struct edit_matrix {
     struct fc_span word;
     uint8_t rows[FC_WORD_BYTES_MAX + 1][FC_WORD_BYTES_MAX + 1];
@@ -261,6 +267,7 @@ static bool add_letter(struct edit_matrix *matrix, uint8_t c)
  * uses as a marker (such as FC_TERM_PART). */
 static bool is_close(struct edit_matrix *matrix, struct fc_span indexed, size_t *dead_prefix)
 {
+    /* Keep the rows of the prefix that this word shares with the previous one. */
     matrix->count = shared_bytes(indexed, fc_span(matrix->text, matrix->count));
     for (size_t i = matrix->count; i < indexed.len; i++) {
         uint8_t c = indexed.data[i];

@@ -35,7 +35,7 @@ static enum fc_err add_term_docs(struct fc_search_run *run, struct fc_span term,
         for (size_t at = 0; merged && at < run->merged_count && err == FC_OK; at++)
             if (places.chunks & fc_word_chunk(run->merged_chunks[at]))
                 err = fc_run_item_chunk(run, tier, run->merged_chunks[at], term, tiers[tier]);
-        fc_run_pending(run, tier, term, false, tiers[tier]);
+        fc_run_pending(run, tier, term, false, tiers[tier]); /* false: not a prefix */
     }
     return err;
 }
@@ -57,7 +57,7 @@ static enum fc_err keep_prefix(struct fc_search_run *run, struct fc_span prefix,
                 fc_run_prefix_chunk(run, chunk, fc_index_key_item(tier, chunk, prefix), with_term);
         }
         if (err == FC_OK) {
-            fc_run_pending(run, tier, prefix, true, with_term);
+            fc_run_pending(run, tier, prefix, true, with_term); /* true: match by prefix */
             fc_docs_and(tiers[tier], with_term);
         }
         fc_docs_destroy(with_term);
@@ -91,9 +91,12 @@ static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span s
     return err;
 }
 
-/* Stemmers also remove suffixes that change the meaning: "invention" and "invented" have one stem.
- * In languages with short inflections a long suffix is of that kind, so its first letters must
- * match too. Returns the length of that prefix of `word`, or 0 if the stem is enough. */
+/* Guards against stems that are shared by words of different meanings, such as "invent" for
+ * "invention" and "invented". In a language whose inflections are short, a suffix of three bytes or
+ * more probably changes the meaning. A document must then also have a word that begins with the
+ * stem and the first two bytes of that suffix: "inventio".
+ *
+ * Returns the length of that prefix of `word`, or 0 if the stem is enough. */
 static size_t required_prefix_length(int language, struct fc_span word, struct fc_span stem)
 {
     enum { SUFFIX_MIN = 3, SUFFIX_KEPT = 2 };
@@ -220,6 +223,8 @@ static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
         fc_tiers_finish(with_term);
     }
 
+    /* `tiers` now has the documents with all the words. Save them in `apart` as weak matches, and
+     * then narrow `tiers` to the documents in which the words are adjacent. */
     for (unsigned tier = 0; tier < FC_TIER_DETAIL && meaningful_apart && err == FC_OK; tier++)
         fc_docs_or(apart, tiers[tier]);
     if (err == FC_OK)
