@@ -153,6 +153,7 @@ void fc_world_late_rival(struct fc_world *world, uint32_t via)
         rival.version++;
         if (fc_charter_body(&rival, &body) != FC_OK)
             abort();
+        /* The body is encoded already, so this sets the predecessor for the next round. */
         rival.previous = fc_record_hash(FC_RECORD_CHARTER, fc_buf_span(&body));
         submit_record(world, via, FC_RECORD_CHARTER, &body, retired->governors,
                       world->governor_count);

@@ -76,14 +76,15 @@ static bool is_carried(const struct slot *carry, const struct fc_hash *record)
     return fc_carry_contains(carry->fact->held.carry.hashes, record);
 }
 
-/* Whether a record signed under `charter` is in force. `chain_at` counts from 1, so it is also the
- * index of the next charter. */
+/* Whether a record signed under `charter` is in force: that charter must be in the chain, and every
+ * later charter must carry the record. */
 bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
                       const struct fc_hash *record)
 {
     const struct slot *issued_under = fc_ledger_held_charter(roll, charter);
     if (!issued_under || issued_under->chain_at == 0)
         return false;
+    /* `chain_at` counts from 1, so as an index it selects the next charter. */
     for (size_t later = issued_under->chain_at; later < roll->chain.count; later++) {
         const struct slot *carry = roll->chain.list[later]->carry;
         if (!carry || !is_carried(carry, record))
@@ -92,9 +93,11 @@ bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
     return true;
 }
 
-/* Walks the tree of charters that descend from `from`. A branch omits the record if any charter on
- * it does not carry the record. If `by_all` is set, returns whether every branch omits it.
- * Otherwise, returns whether at least one does. Returns false if `from` has no successor. */
+/* Whether the charters that descend from `from` drop the record. They form a tree, because rivals
+ * branch. A branch drops the record if any charter on it does not carry it. With `by_all`, every
+ * branch must drop the record; otherwise one is enough. For example, if rival A carries the record
+ * and rival B does not, the result is true only without `by_all`. Returns false if `from` has no
+ * successor. */
 static bool is_omitted_after(const struct roll *roll, const struct slot *from,
                              const struct fc_hash *record, bool by_all)
 {
@@ -149,11 +152,11 @@ bool fc_ledger_pin_may_expel(const struct fc_ledger *ledger, const struct fc_has
             return true;
     }
 
-    /* Otherwise the participant is safe if its certificate survives every pin. */
+    /* Otherwise the participant is safe if every pin keeps a governors' certificate with the
+     * current `g`. One with a lower `g` is not enough, because it may be revoked. */
     for (size_t i = 0; i < party->certificates.count; i++) {
         const struct slot *slot = party->certificates.list[i];
         const struct fc_held *held = &slot->fact->held;
-        /* An older certificate is not enough: it may be revoked. */
         if (slot->counts && held->certificate.r == 0 &&
             held->certificate.g == party->certificate->fact->held.certificate.g &&
             !fc_ledger_pin_may_end(roll, &held->record.hash))

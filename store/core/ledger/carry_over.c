@@ -12,8 +12,9 @@
 #include "store/core/ledger/priv.h"
 
 /* Whether a renewal has made the certificate in `slot` redundant. A renewal is a later certificate
- * from the governors that has the same keys and validates the same heads. Both certificates must be
- * `lined`, which means that they are in the succession that leads to the current certificate. */
+ * from the governors with the same feed key, incarnation and floor (the "same heads"), and the same
+ * recovery key. Both certificates must be `lined`, which means that they are in the succession that
+ * leads to the current certificate. */
 static bool is_renewed(const struct party *party, const struct slot *slot)
 {
     const struct fc_certificate *old = &slot->fact->held.certificate;

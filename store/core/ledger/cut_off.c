@@ -56,10 +56,13 @@ static uint16_t incarnation_of(const struct party *party, const struct fc_key *k
     return last;
 }
 
-/* Whether all descriptors that were signed together with the cut-off have arrived; its `seq` is
- * their number, including itself. A descriptor is counted if it has the cut-off's signer or its
- * time. The signer alone would not do: a thief could re-sign one of them with the old key, the
- * original would be ignored as a duplicate, and the number would never be reached. */
+/* Whether all descriptors that were signed together with the cut-off have arrived. The cut-off's
+ * `seq` is their number plus 1, and the loop counts the cut-off too.
+ *
+ * A descriptor is counted if it has the cut-off's signer or the cut-off's time. The time is needed
+ * because a record's hash omits its signatures. A thief could re-sign one of the new descriptors
+ * with the old key, and deliver that copy first. The genuine one would then be ignored as a
+ * duplicate, so a count by signer alone would never be complete. */
 static bool is_complete(const struct party *party, const struct fact *cut_off)
 {
     uint64_t count = 0;
