@@ -4,9 +4,10 @@
 
 /* Returns how many incarnations of lapsed certificates a recovery may skip.
  *
- * A certificate from the governors allows 64 recoveries. `r` counts them and rises in step with the
- * incarnation, so each skipped incarnation uses one up. To leave enough for later, skipping may
- * raise the count only to half of the limit. Skipping SKIP_MIN is always allowed. */
+ * A certificate from the governors allows 64 recoveries, which `r` counts. `r` rises by as much as
+ * the incarnation does, so each skipped incarnation costs one recovery. To leave enough for later,
+ * skipping may take `r` only to half of the limit. For example, at r = 10 a recovery may skip 22
+ * incarnations. It may always skip SKIP_MIN. */
 static uint32_t max_incarnations_to_skip(const struct fc_ledger *ledger,
                                          const struct fc_certificate *certificate)
 {

@@ -2,8 +2,9 @@
 
 #include "store/core/ledger/priv.h"
 
-/* Whether the version is in an abandoned incarnation, or beyond the point where a later one
- * began. */
+/* Whether the certificate in force has discarded this version. For example, if the certificate has
+ * incarnation 2 and floor 10, the feed runs up to version 1.10 and continues with 2.11. Version
+ * 1.11 is then rolled back, and so is any version of incarnation 3. */
 static bool is_rolled_back(const struct fc_freeze *freeze, fc_version version)
 {
     uint16_t incarnation = fc_version_incarnation(version);
@@ -11,6 +12,8 @@ static bool is_rolled_back(const struct fc_freeze *freeze, fc_version version)
            (incarnation < freeze->incarnation && fc_version_seq(version) > freeze->floor);
 }
 
+/* Whether the feed's heads must be ranked with fc_frozen_prefers. If so, `out` holds the
+ * criteria. */
 bool fc_frozen_by(const struct fc_ledger *ledger, const struct fc_hash *participant,
                   fc_version held, struct fc_freeze *out)
 {
@@ -35,6 +38,7 @@ bool fc_frozen_names(const struct fc_freeze *freeze, const struct fc_hash *head)
     return !fc_hash_is_zero(&freeze->last_head) && fc_hash_eq(&freeze->last_head, head);
 }
 
+/* Whether head `a` ranks above head `b`, by the four rules in frozen.h. */
 bool fc_frozen_prefers(const struct fc_freeze *freeze, struct fc_frozen_head a,
                        struct fc_frozen_head b)
 {
@@ -69,18 +73,22 @@ bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *
            charter->charter.version > in_force->charter.version;
 }
 
+/* Whether a stored head has become invalid for good. The ledger is asked whether it would still
+ * accept the head, and three of its refusals count:
+ * - FC_E_DENIED: the head's certificate is out of force, or the feed has abandoned it.
+ * - FC_E_STALE: a later incarnation began before the head's version.
+ * - FC_E_REVOKED: the governors have removed the feed. */
 bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *participant,
                    const struct fc_hash *certificate, fc_version version,
                    const struct fc_hash *head)
 {
     struct fc_participant member;
     struct fc_freeze freeze;
-    /* Ask the ledger whether it would still accept a head with this certificate and version. Only
-     * the three refusals below can mean that the head was rolled back. */
     enum fc_err verdict = fc_ledger_judge_again(ledger, certificate, version);
     if (verdict != FC_E_DENIED && verdict != FC_E_STALE && verdict != FC_E_REVOKED)
         return false;
-    /* `recovery_frozen` means that two of the participant's recoveries conflict. */
+    /* Nothing is final while two of the participant's recoveries conflict (`recovery_frozen`),
+     * although the ledger reports FC_E_REVOKED for that too. */
     if (fc_ledger_participant(ledger, participant, &member) == FC_OK && member.recovery_frozen)
         return false;
     /* A stale head stays valid if a freeze names it. */

@@ -56,6 +56,8 @@ static bool replaces_key(const struct key_history *history, const struct slot *s
            slot->fact->held.certificate.incarnation > history->chosen_in;
 }
 
+/* Returns which of the certificate's keys, if any, the owner did not choose. Without the
+ * participant's first certificate the owner is unknown, and nothing is reported. */
 static enum fc_imposed classify_keys(const struct party *party,
                                      const struct fc_certificate *certificate)
 {

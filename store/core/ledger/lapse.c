@@ -84,10 +84,13 @@ static bool has_lapsed(const struct fc_ledger *ledger, const struct slot *slot)
         fc_ledger_is_far_ahead(ledger, held))
         return false;
 
+    /* Ignore a decision that would change nothing if it were signed now. */
     enum fc_decision_effect effect = fc_ledger_effect(ledger, &held->record);
     if (effect != FC_DECISION_NORMAL && effect != FC_DECISION_READMITS)
         return false;
 
+    /* A certificate or revocation has not lapsed if one in force supersedes it. Nor has a recovery,
+     * which governors cannot sign. A takedown needs no further test. */
     const struct party *party = fc_ledger_party(ledger->roll, participant_of(held));
     if (held->record.type == FC_RECORD_CERTIFICATE)
         return held->certificate.r == 0 && !is_certificate_superseded(party, &held->certificate);
@@ -114,6 +117,7 @@ enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span has
 {
     struct fc_buf needed = {0};
     *out = (struct fc_decisions){0};
+    /* Compute the carry list that this node would write, and report what `hashes` lacks of it. */
     enum fc_err err = fc_ledger_carry_over(ledger, FC_CARRIED_MAX, &needed);
     for (size_t at = 0; at < needed.len && err == FC_OK; at += 32) {
         struct fc_hash hash;

@@ -33,6 +33,7 @@ bool fc_ledger_may_yet_count(const struct fc_ledger *ledger, const struct fc_hel
     return may_yet_count(ledger->roll, decision);
 }
 
+/* Raises `search->highest` to the record's number, if the search includes that record. */
 static void update_highest(struct search *search, const struct slot *slot, uint64_t number)
 {
     if (number > search->highest &&

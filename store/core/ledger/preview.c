@@ -91,6 +91,12 @@ static bool enforces_lifted_block(const struct fc_ledger *ledger, const struct p
     return lifted;
 }
 
+/* Returns the effect of a proposed takedown, whose record has the hash `hash`. It has none in three
+ * cases:
+ * 1. It is a rule, and the rule in force for its key has a higher serial. The result is REPEATS if
+ * both are blocks or both are lifts, and otherwise SETTLED.
+ * 2. Its reason ends in "[under block N]", and that block has been lifted: SETTLED.
+ * 3. Another takedown in force has the same key, document and reason: REPEATS. */
 static enum fc_decision_effect takedown_effect(const struct fc_ledger *ledger,
                                                const struct party *party,
                                                const struct fc_hash *hash,
@@ -100,14 +106,8 @@ static enum fc_decision_effect takedown_effect(const struct fc_ledger *ledger,
     if (!party)
         return FC_DECISION_NORMAL;
 
-    /* `ruling` describes the rule in force for this key, and its `held` is NULL if there is none.
-     *
-     * If the proposal is itself a rule, it has no effect when the rule in force has a higher
-     * serial. The result is then REPEATS if both are blocks or both are lifts, and otherwise
-     * SETTLED.
-     *
-     * An ordinary takedown is obsolete if its reason ends in "[under block N]" and that block was
-     * lifted. The test for ']' only saves the search. */
+    /* `ruling.held` is the rule in force for this key, or NULL. The test for a final ']' only
+     * avoids a needless search for blocks. */
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &party->id, &proposed->key);
     if (fc_rule_read(proposed->reason, &rule)) {
         const bool superseded =
