@@ -13,10 +13,11 @@ static const struct fc_takedown *takedown_at(const struct party *party, size_t i
 }
 
 /* Whether a dispute between rival charters suspends a rule. In general it does if every rival omits
- * the rule. There are two exceptions:
- * - A lift is never suspended, because the block that it ended would delete documents.
- * - The privacy rule is suspended if any rival omits it: retired governors can start a dispute, and
- *   must not open a federation by it. A suspended "on" still holds (rules/privacy.h). */
+ * the rule from its carry list. There are two exceptions:
+ * - A lift is never suspended. The block that it ended would return, and delete documents.
+ * - A rule of the privacy section is suspended as soon as one rival omits it. Retired governors can
+ *   start a dispute, and must not be able to make a private federation public that way. A rule that
+ *   turns privacy on is obeyed even while suspended (store/core/rules/privacy.h). */
 static bool is_suspended(const struct roll *roll, const struct fc_held *held,
                          const struct fc_rule *rule)
 {

@@ -16,15 +16,17 @@ static struct fc_local_key row_key(const struct fc_held *certificate)
 }
 
 /* Merges the certificate's stored row into `mark`, which on entry says what the certificate imposes
- * now. A malformed row is ignored. */
+ * now. The row supplies the mark's date, and keeps the mark alive if the certificate no longer
+ * imposes anything. A malformed row is ignored. */
 static void apply_row(const struct fc_ledger *ledger, const struct fc_held *held,
                       struct fc_span row, struct fc_imposition *mark)
 {
     if (row.len != ROW_BYTES || row.data[WHAT_AT] > FC_IMPOSED_REPLACED_KEY)
         return;
-    /* The stored mark is void if the owner has consented since: more of its recoveries name this
-     * key than when the row was written, and the keys no longer count as imposed, in force or
-     * not. */
+    /* The row is also ignored if the owner has consented to the key since. That takes three things:
+     * the certificate imposes nothing now; another of the owner's recoveries has named the key
+     * since the row was written; and the keys would not be imposed even if the certificate were in
+     * force. */
     if (mark->what == FC_IMPOSED_NOTHING &&
         fc_ledger_owner_choices(ledger, &held->certificate) > fc_get_be32(row.data + CHOICES_AT) &&
         fc_ledger_imposes(ledger, &held->certificate) == FC_IMPOSED_NOTHING)
@@ -94,8 +96,9 @@ static bool sets_the_same_keys(const struct fc_held *a, const struct fc_held *b)
     return fc_hash_eq(&one, &other);
 }
 
-/* Keeps the mark that arrived last; one that is not stored yet is the newest. The order of the list
- * cannot be trusted, because the governors choose it. */
+/* A visitor that keeps in `ctx` the mark that this node stored last. A mark that is not stored yet
+ * (`since_ms` is 0) is the newest. A renewal of the same keys does not replace the mark that is
+ * kept. The order of the certificates cannot be trusted, because the governors choose it. */
 static enum fc_err keep_latest(void *ctx, const struct fc_imposition *mark)
 {
     struct fc_imposition *latest = ctx;
@@ -126,6 +129,7 @@ enum fc_err fc_impositions_all(struct fc_replica *replica, fc_imposition_visitor
     return err;
 }
 
+/* Ends the iteration with FC_E_AGAIN at the first mark that is not stored yet. */
 static enum fc_err stop_at_new(void *ctx, const struct fc_imposition *mark)
 {
     (void)ctx;

@@ -71,7 +71,8 @@ static enum action next_action(struct fc_replica *replica, const struct fc_held 
                                uint64_t now_ms, uint64_t period_ms)
 {
     uint64_t since_ms;
-    /* Releases up to 0.4 pinned a charter without those before it. Pinning it again covers them. */
+    /* A charter can be pinned but not settled, because releases up to 0.4 did not pin its
+     * predecessors. Pinning it again pins them too. */
     if (fc_ledger_is_pinned(replica->ledger, &charter->record.hash))
         return PIN;
     if (read_period_start(replica, charter, &since_ms) != FC_OK)
