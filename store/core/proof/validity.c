@@ -2,6 +2,7 @@
 
 #include "store/core/ledger/imposed.h"
 
+/* Checks that the proof's charter is the one that the ledger has accepted for that version. */
 static enum fc_proof_validity check_charter(const struct fc_ledger *ledger,
                                             const struct fc_proof *proof)
 {
@@ -14,15 +15,16 @@ static enum fc_proof_validity check_charter(const struct fc_ledger *ledger,
                                                            : FC_PROOF_RIVAL_CHARTER;
 }
 
-/* Why the ledger lacks the head's certificate, or does not count it. */
+/* Returns the reason why the head's certificate is missing from the ledger, or is not in force. */
 static enum fc_proof_validity explain_certificate(const struct fc_ledger *ledger,
                                                   const struct fc_proof *proof)
 {
     bool disputed = false;
     const struct fc_held *charter = fc_ledger_charter(ledger, &disputed);
     const bool is_held = fc_ledger_find(ledger, &proof->head.certificate) != NULL;
-    /* A later charter has left the certificate out. That cannot be concluded for a recovery (r > 0)
-     * that is not stored: recoveries need not be carried over, so it may just not have arrived. */
+    /* If a later charter is in force, it must have left the certificate out. The exception is a
+     * recovery (r > 0) that is not stored here. Charters need not list recoveries, so that one may
+     * simply not have arrived yet. */
     if (charter->charter.version > proof->charter_version && (is_held || proof->certificate.r == 0))
         return FC_PROOF_RETIRED_CHARTER;
     return disputed ? FC_PROOF_DISPUTED : FC_PROOF_UNKNOWN_CERTIFICATE;
@@ -50,6 +52,8 @@ static enum fc_proof_validity explain_refusal(const struct fc_ledger *ledger,
         return FC_PROOF_RECOVERIES_CONFLICT;
     if (err == FC_E_DENIED && !fc_ledger_in_force(ledger, &proof->head.certificate))
         return explain_certificate(ledger, proof);
+    /* The remaining errors mean either that the participant has moved on to another key or
+     * incarnation, or that the head does not fit its own certificate. */
     if (proof->certificate.incarnation != member.certificate->certificate.incarnation ||
         !fc_key_eq(&proof->certificate.feed_key, &member.certificate->certificate.feed_key))
         return FC_PROOF_KEY_REPLACED;

@@ -13,6 +13,8 @@ static bool is_binary_digit(uint8_t c)
     return c == '0' || c == '1';
 }
 
+/* Returns the key of a part's main entry, such as "urn:x" for "urn:x#fedcat-part-01". The key is
+ * parsed from its end. */
 struct fc_span fc_part_whole(struct fc_span key)
 {
     size_t digits = 0;
