@@ -27,6 +27,9 @@ static const char *const conventional_paths[] = {"v2/credentials-events", "crede
 static const char *const hash_prefixes[] = {"#sha256:", "#jcs:"};
 enum { HASH_DIGITS = 64 };
 
+/* Reads the announced hash from the fragment of `url` into `pointer`, and sets `*url_len` to the
+ * length without the fragment. Returns false if there is no such fragment, which means that the URL
+ * is a page of the list. */
 static bool parse_hash_fragment(const char *url, struct fc_ces_pointer *pointer, size_t *url_len)
 {
     const char *fragment = strrchr(url, '#');

@@ -189,6 +189,8 @@ static enum fc_err fetch_and_deliver(void *ctx, const char *id,
     return err;
 }
 
+/* Downloads the page after the saved position. If the service no longer knows the last event, the
+ * position is cleared, so that the next step starts from the first event. */
 static enum fc_err get_page(struct fc_follow *follow, struct fc_buf *body, struct fc_error *error)
 {
     struct fc_buf url = {0};

@@ -98,6 +98,8 @@ static int compare_times(const struct builder *builder, fc_rdf_id a, fc_rdf_id b
     return strcmp(texts[0], texts[1]);
 }
 
+/* Compares a member with the newest one found so far for the same resource. The older of the two
+ * becomes SUPERSEDED. The newer becomes NEWEST, or DELETED if it announces a deletion. */
 static void add_member(struct builder *builder, fc_rdf_id member)
 {
     fc_rdf_id resource = object_of(builder, member, &builder->version_paths);
@@ -175,16 +177,23 @@ static bool is_in_namespace(const struct builder *builder, fc_rdf_id id, const c
     return term.kind == FC_RDF_IRI && fc_span_begins(term.text, fc_span_str(ns));
 }
 
-/* Whether a statement of the default graph is left out: it is about an outdated member, a deletion
- * or an activity, links a version to its resource, or uses the TREE or LDES vocabulary. */
+/* Whether a statement of the default graph describes the stream instead of a current resource, and
+ * is therefore left out. */
 static bool is_stream_metadata(const struct builder *builder, const struct fc_rdf_triple *triple)
 {
     uint8_t status = builder->statuses[triple->s];
+    /* The subject is an outdated member, a deletion, or an activity. An activity describes its
+     * resource only in its named graph. */
     if (status == SUPERSEDED || status == DELETED ||
         (status == NEWEST && builder->names_graph[triple->s]))
         return true;
+
+    /* The statement links a version to its resource. In the copy, the resource would link to
+     * itself. */
     if (status == NEWEST && term_set_has(&builder->version_paths, triple->p))
         return true;
+
+    /* The statement uses a class or a property of the TREE or LDES vocabulary. */
     fc_rdf_id term = fc_rdf_is(builder->stream, triple->p, FC_RDF_TYPE) ? triple->o : triple->p;
     return is_in_namespace(builder, term, FC_TREE) || is_in_namespace(builder, term, FC_LDES);
 }
@@ -199,7 +208,9 @@ static bool is_foreign_origin(const struct builder *builder, const struct fc_rdf
            fc_dcat_is_origin(builder->stream, &quad->triple);
 }
 
-/* Resources inherit the origin of their stream. */
+/* Gives each current resource the origin statements of its stream. The outer loop finds the
+ * statements STREAM tree:member MEMBER, and the inner loop copies the origins of STREAM to the
+ * resource of MEMBER. */
 static enum fc_err copy_origins(struct builder *builder)
 {
     size_t count, property_count;
