@@ -40,9 +40,13 @@ enum {
     NESTINGS = sizeof nestings / sizeof *nestings
 };
 
+/* An analysis of a graph, which shows which resources the graph describes and which it only links
+ * to. */
 struct listing {
     const struct fc_rdf *rdf;
-    /* The vocabulary's ids in this graph. */
+    /* The term ids in this graph of the two lists of properties above, and of rdf:type,
+     * ldp:contains, ldp:membershipResource, DESCRIBES and dcat:Resource. An id is FC_RDF_NONE if
+     * the graph lacks the term. */
     fc_rdf_id listings[LISTINGS], nestings[NESTINGS], type, contains, membership, describes,
         resource;
     uint8_t *marks;      /* the flags above, indexed by term id */
@@ -161,6 +165,8 @@ void fc_listing_report_documents(const struct fc_rdf *rdf, const struct fc_sourc
         bool member = triple.p == listing.contains && listing.marks[triple.s] & CONTAINER;
         bool listed = is_catalogue_page && is_one_of(listing.listings, LISTINGS, triple.p) &&
                       !(listing.has_datasets && paged);
+        /* A nested catalogue is crawled as a further page of the catalogue, so its URL gets no
+         * "#". */
         if (!(nested || member || listed) || !url_of(rdf, triple.o, !nested, url))
             continue;
         listing.marks[triple.o] |= REPORTED;
@@ -184,6 +190,8 @@ static unsigned weight_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *
     return 0;
 }
 
+/* Adds the statement <url> DESCRIBES <dataset>, which is built in `link`. The dataset is the
+ * subject that weight_of rates highest. If no single subject is the best, nothing is added. */
 enum fc_err fc_listing_record_document(struct fc_rdf *rdf, struct fc_listing_size before,
                                        const char *url)
 {
@@ -192,8 +200,8 @@ enum fc_err fc_listing_record_document(struct fc_rdf *rdf, struct fc_listing_siz
                  count = added_plain + now.named - before.named;
     struct fc_rdf_triple link = {.o = FC_RDF_NONE};
     unsigned best_weight = 0;
-    /* Finds the best subject among the added statements, in the default graph and then the named
-     * ones. */
+    /* The document has added statements in two places: at the end of the default graph, and at the
+     * end of the named graphs. The index covers these two ranges in turn. */
     for (size_t i = 0; i < count; i++) {
         const struct fc_rdf_triple triple = triple_at(
             rdf, i < added_plain ? before.plain + i : now.plain + before.named + i - added_plain);
@@ -249,11 +257,12 @@ static void find_datasets(const struct listing *listing, fc_rdf_id *datasets)
     }
 }
 
-/* Makes the catalogue list each dataset itself, and marks its document's URL as REPLACED.
+/* For each statement that lists a document's URL, adds one that lists the document's dataset. The
+ * URL is marked as REPLACED, so that is_kept drops the old statement.
  *
- * `names` is indexed by term id, and is used for two maps in turn. On entry, it maps each listed
- * URL to its dataset. On return, it maps each dataset that is a blank node to the URL that should
- * become its IRI. */
+ * On entry, names[URL] is the URL's dataset, as find_datasets stored it. The same array is turned
+ * into the table for fc_rdf_rename. If the dataset is a blank node, names[dataset] is set to the
+ * URL, which thus becomes the dataset's IRI. Each names[URL] is cleared at the end. */
 static enum fc_err list_datasets_instead_of_urls(struct fc_rdf *rdf, const struct listing *listing,
                                                  fc_rdf_id *names)
 {
@@ -261,7 +270,8 @@ static enum fc_err list_datasets_instead_of_urls(struct fc_rdf *rdf, const struc
     for (size_t i = 0; i < listing->count && err == FC_OK; i++) {
         const struct fc_rdf_triple triple = triple_at(rdf, i);
         const fc_rdf_id dataset = names[triple.o];
-        /* A blank node in `names` belongs to the second map, so it is skipped here. */
+        /* A listed blank node is no URL. If `names` has a value for it, that is a rename which this
+         * loop has stored. */
         if (dataset == FC_RDF_NONE || !is_one_of(listing->listings, LISTINGS, triple.p) ||
             fc_rdf_kind(rdf, triple.o) == FC_RDF_BLANK) {
             continue;
@@ -286,7 +296,8 @@ enum fc_err fc_listing_resolve(struct fc_catalogue *catalogue)
     struct listing listing = {0};
     if (!rdf || fc_rdf_find_iri(rdf, DESCRIBES) == FC_RDF_NONE)
         return FC_OK;
-    /* `names` is indexed by term id. Relisting may add a new IRI for each term. */
+    /* `names` is indexed by term id. It has twice the present number of terms, because
+     * list_datasets_instead_of_urls may add an IRI for each. */
     const size_t capacity = 2 * ((size_t)fc_rdf_term_count(rdf) + 1);
     fc_rdf_id *names = fc_spill_alloc(capacity * sizeof *names);
     enum fc_err err = names ? fc_rdf_join_graphs(rdf) : FC_E_NOMEM;

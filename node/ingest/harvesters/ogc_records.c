@@ -105,9 +105,16 @@ static bool has_updated_filter(const char *url, char filter[FC_FETCH_URL_BYTES])
            fc_span_begins(fc_span_str(filter), fc_span_str(UPDATED));
 }
 
-/* Reports the page's total and time to the inventory. `complete_only` tells later harvests not to
- * ask for changes. Each page of a complete list sets it. The probe comes last, and clears it if its
- * filter matched as many records as the list had. */
+/* Reports the page's time and announced total to the inventory. The meaning of the total depends on
+ * the request:
+ *
+ * - For the probe (counting, with our filter), it shows whether filters work.
+ * - For a counting request without our filter, it is the size of the whole collection.
+ * - For a page of a list, it is the length of that list.
+ *
+ * `complete_only` tells later harvests not to ask for changes. Each page of a complete list sets
+ * this flag. The probe comes last, and clears the flag if it matched as many records as the list
+ * had. */
 static void read_totals(struct fc_inventory *inventory, const struct fc_source_page *page)
 {
     char text[FC_FETCH_URL_BYTES];
@@ -169,6 +176,9 @@ static void descend(const struct fc_source_page *page, const char *link, bool it
         link_sink->add(link_sink->ctx, url);
 }
 
+/* Follows the links of a page without records. A collection leads to its items. A list of
+ * collections leads to the items of each, and to its own next page. A landing page leads to its
+ * catalogue. */
 static void descend_to_items(const struct fc_source_page *page,
                              const struct fc_source_link_sink *link_sink)
 {

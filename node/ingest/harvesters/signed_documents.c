@@ -55,7 +55,8 @@ static enum fc_err collect_key(void *ctx, const char *key, struct fc_span bytes)
     return fc_harvest_keys_add(&run->listed, &key_hash);
 }
 
-/* Counts the source's entries in the feed, and records those that it no longer lists. */
+/* Called for each entry of the feed. An entry of this source is counted in `held`. If the source no
+ * longer lists the entry, it is also counted in `gone` and added to `harvest->absent`. */
 static enum fc_err check_feed_entry(void *ctx, const struct fc_message_entry *entry)
 {
     struct publish_run *run = ctx;

@@ -116,6 +116,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
      * the error badArgument, because that request was repeated in another form. */
     if (step.request.from[0] || strcmp(response.error, "badArgument") == 0)
         return err;
+    /* An error on a later page has ended the list early, so records may be missing. */
     catalogue->inventory.interrupted |= response.error[0] && has_token;
     if (response.total > 0)
         fc_inventory_report_total(&catalogue->inventory, response.total);
