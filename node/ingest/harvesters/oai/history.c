@@ -149,14 +149,16 @@ static enum fc_err add_newest(void *ctx, const char *key, struct fc_span version
     return FC_OK;
 }
 
-/* Compares the history with the number of records that the repository announced. `total_min` and
- * `total_max` are the lowest and highest number that any page gave. They refer to the complete
- * list, so records that first appeared in a list of changes are added to them.
+/* Checks whether the history has all the records that the repository announced. `total_min` and
+ * `total_max` are the lowest and highest total that any page of the complete list gave.
  *
- * Also sets `complete_only`, which makes the harvest download everything again, if the history has
- * gaps. Repeated records or a changing total show that the list shifted while it was read. If it
- * then has fewer records than announced, some were skipped, and no list of changes will bring
- * them. */
+ * A repeated record or a changing total shows that the list shifted while it was read. If the list
+ * also had fewer records than announced, some were skipped, and no list of changes will bring them.
+ * `complete_only` is then set, which makes the harvest download everything again. Without a total,
+ * the flag is set if an error interrupted the list.
+ *
+ * Records that first appeared in a list of changes are added to both totals, so that the totals
+ * describe the whole history. */
 static void check_total(struct fc_inventory *inventory, const struct fc_rdf *history)
 {
     size_t count;

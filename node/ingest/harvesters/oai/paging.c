@@ -25,7 +25,7 @@ enum { DAY_MS = 24 * 60 * 60 * 1000 };
 static const char empty_set_marker[] = "empty";
 
 struct planner {
-    struct fc_oai_plan *step;
+    struct fc_oai_plan *step;   /* the parsed request and response, and the plan being filled in */
     struct fc_oai_request next; /* the state for the next request */
     struct fc_catalogue sample; /* the page's converted records, while the format is on trial */
     uint64_t live_records;      /* how many of those records are not deleted */
@@ -55,6 +55,8 @@ static enum fc_err report_error(struct planner *planner)
                         stale ? "; the next harvest restarts from the beginning" : "");
 }
 
+/* Writes the plan's `next_url`, with the state in `planner->next`. `token` is a resumption token,
+ * or "" for none. Nothing is sent here. */
 static enum fc_err request_next(struct planner *planner, const char *verb, const char *token)
 {
     if (!fc_oai_request_url(&planner->next, verb, token, planner->step->next_url))
@@ -201,8 +203,8 @@ static void day_before(const char *date, char out[FC_OAI_DAY_BYTES])
         fc_rdf_snprintf(out, FC_OAI_DAY_BYTES, "%.10s", fc_date_text(ms - DAY_MS, text));
 }
 
-/* Whether this list leads to one with a later start day. That one will bring all further changes,
- * so this list's pages are final. */
+/* Whether a list of changes with a later start day follows this request's list. The later list will
+ * bring all further changes, so the pages of this list are final (`is_immutable`). */
 static bool has_later_list(const struct fc_oai_request *request)
 {
     return request->history && request->next_from[0] &&
@@ -222,6 +224,7 @@ static enum fc_err follow_list(struct planner *planner, bool continued)
                           (response->total > 0 && response->records >= response->total);
     bool ended = !response->token[0] || (zero_means_end && strcmp(response->token, "0") == 0);
 
+    /* The first page of a list fixes the start day of the next list. */
     if (!planner->next.next_from[0])
         day_before(response->date, planner->next.next_from);
     step->use_records = true;
@@ -282,6 +285,9 @@ static enum fc_err follow_records(struct planner *planner)
 
 /* -- any response ------------------------------------------------------------------------------ */
 
+/* Chooses the next request by the verb of the last one. The usual order is the operator's URL,
+ * Identify, ListMetadataFormats and ListRecords. ListMetadataFormats is skipped if the operator has
+ * named a format. */
 static enum fc_err plan_next_request(struct planner *planner)
 {
     struct fc_oai_plan *step = planner->step;

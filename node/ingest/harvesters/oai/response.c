@@ -130,6 +130,9 @@ static enum fc_err end_document(struct parser *parser, struct fc_span tag)
 
 /* -- elements ---------------------------------------------------------------------------------- */
 
+/* Handles a start tag, whose raw bytes are `tag`. A child of <metadata> begins the record's
+ * document. Tags inside that document are passed over, because end_document copies them all at
+ * once. Any other tag belongs to the OAI-PMH envelope. */
 static enum fc_err on_start(void *ctx, const char *name, const char **attributes,
                             struct fc_span tag)
 {
@@ -320,6 +323,8 @@ bool fc_oai_is_response(struct fc_span bytes)
     return fc_span_contains(head, "OAI-PMH") && fc_span_contains(head, "openarchives.org/OAI/2.0/");
 }
 
+/* Makes one attempt at parsing. On entry, `response->records` is the number of records that an
+ * earlier attempt has delivered. */
 static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *response,
                          struct fc_rdf_diagnostics *diagnostics, struct fc_error *error)
 {
