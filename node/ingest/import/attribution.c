@@ -213,8 +213,10 @@ static enum fc_err count_all(struct attribution *attribution, const struct fc_pu
     return fc_held_contents(publisher, &wanted);
 }
 
-/* Whether the present entries in the missing entry's group are at least half of that group, or of
- * the catalogue. */
+/* Whether the group that the missing entry has for `trait` belongs to this catalogue. It does if
+ * the catalogue lists at least half of the group's entries, or if the group holds at least half of
+ * the catalogue's entries. Group 0 has no present entries, so an entry that lacks the trait gives
+ * false. */
 static bool overlaps_catalogue(const struct attribution *attribution,
                                const struct missing_entry *missing_entry, enum trait trait)
 {
@@ -229,9 +231,10 @@ static bool shares_place(const struct attribution *attribution,
 {
     const struct group *host = group_at(attribution, missing_entry->groups[HOST]);
     const uint32_t publisher = missing_entry->groups[PUBLISHER];
-    /* Without a host, only the publisher is left as evidence, and one publisher often has several
-     * catalogues. So the entry must also be the only one missing from its version, or those must
-     * number at most a quarter of the catalogue. */
+    /* Without a host, the publisher is the only evidence. That is weak, since one publisher often
+     * has several catalogues. Many missing entries in one feed version suggest the import of
+     * another catalogue. So the entry's version may have only one missing entry, or at most a
+     * quarter as many as this catalogue has entries. */
     const uint64_t missing_in_version =
         group_at(attribution, missing_entry->groups[VERSION])->missing;
     if (!missing_entry->groups[HOST])
@@ -249,13 +252,17 @@ static bool shares_place(const struct attribution *attribution,
     return is_spread_over_folders && overlaps_catalogue(attribution, missing_entry, HOST);
 }
 
-/* Decides in two passes, because a shared version can mislead: a spreadsheet can edit entries of
- * several catalogues at once.
+/* Sets `attributed` for each missing entry. This takes two passes, because a shared version can
+ * mislead. Suppose that a spreadsheet has edited one of this catalogue's entries together with one
+ * of another catalogue's 50 entries on b.example. That one entry now shares a version with this
+ * catalogue.
  *
- * The first pass judges each entry on its own. An unattributed entry on a host where the catalogue
- * has nothing marks that host, and its own version, as another catalogue's. The second pass
- * withdraws the attribution of all entries on such a host, and of entries without a host in such a
- * version. */
+ * The first pass judges each entry on its own, and so attributes that entry. But the other 49 are
+ * not attributed, and this catalogue has nothing on their host. So their host and their versions
+ * are marked as `foreign`.
+ *
+ * The second pass withdraws the attribution of every entry on a foreign host. For an entry without
+ * a host, the mark on its version decides. */
 static void attribute_missing_entries(struct attribution *attribution)
 {
     struct missing_entry *end = attribution->missing_entries + attribution->gone->count;

@@ -166,6 +166,7 @@ static bool write_rows(const struct fc_harvest_memory *cache, FILE *out)
     return ok;
 }
 
+/* Gives each row of `publishing` the version that `versions` has for the same key. */
 static void assign_versions(struct fc_harvest_memory *cache)
 {
     struct rows *publishing = &cache->publishing, *versions = &cache->versions;
@@ -195,6 +196,8 @@ void fc_harvest_memory_save(struct fc_harvest_memory *cache)
 
 /* -- the feed's entries ------------------------------------------------------------------------ */
 
+/* Adds a row to `in_feed` for an entry of the feed. An entry whose document cannot be read gets the
+ * version 0, so that it never counts as cached. */
 enum fc_err fc_harvest_memory_see(void *ctx, const struct fc_message_entry *entry)
 {
     struct fc_harvest_memory *cache = ctx;
@@ -204,7 +207,8 @@ enum fc_err fc_harvest_memory_see(void *ctx, const struct fc_message_entry *entr
     return add_row(&cache->in_feed, &row);
 }
 
-/* Restores the cached hashes of entries that have not changed since. */
+/* Ends the scan of the feed. Walks the sorted rows of `in_feed` and of the file together, and
+ * adopts each stored row whose key and version still match. */
 void fc_harvest_memory_seen(struct fc_harvest_memory *cache)
 {
     struct rows *in_feed = &cache->in_feed;
