@@ -20,11 +20,13 @@
 #include "node/ingest/publish/existing_entries.h"
 #include "store/core/record/part.h"
 
+/* Whether the key has the import's prefix, if there is one. */
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)
 {
     return !harvest->prefix || fc_span_begins(key, fc_span_str(harvest->prefix));
 }
 
+/* Records that the entry with this key belongs to the imported catalogue. */
 enum fc_err fc_harvesting_note(const struct fc_harvesting *run, const struct fc_hash *key_hash)
 {
     if (!run->harvest->now)
@@ -114,7 +116,9 @@ static void read_document(const struct fc_harvesting *run, struct prepared *prep
     prepared->err = prepared->metadata.key && prepared->metadata.media_type ? FC_OK : FC_E_NOMEM;
 }
 
-/* A document whose key is already in the feed is parsed only if it turns out to have changed. */
+/* Runs on a worker thread, and returns a struct prepared that travels with the document as its
+ * attachment. A new document is parsed here. One whose key is already in the feed is parsed later,
+ * and only if it has changed. */
 static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
                         const struct fc_dcat_source *source)
 {
@@ -267,6 +271,7 @@ static enum fc_err on_prepared_document(void *ctx, const char *iri, struct fc_sp
     return run->err;
 }
 
+/* Receives a document that has no attachment from read_ahead, such as a part. */
 static enum fc_err on_document(void *ctx, const char *iri, struct fc_span document)
 {
     return on_prepared_document(ctx, iri, document, NULL);
@@ -294,6 +299,8 @@ static void report_undescribed(void *ctx, const char *iri)
         report_failure(run, iri, "is listed in the catalogue but not described");
 }
 
+/* Connects the stages that the top of this file describes, and runs the whole catalogue through
+ * them. */
 enum fc_err fc_harvesting_put(struct fc_harvesting *run)
 {
     struct fc_batch_config config = {.ops_max = run->harvest->publisher->ops_max,

@@ -1,5 +1,7 @@
-/* The state of a running import of a catalogue, and the step that publishes its entries. Deletions
- * are in node/ingest/import/import.c. */
+/* The state of a running import of a catalogue. import.c first scans the feed, to learn which
+ * entries it has. fc_harvesting_put then publishes the catalogue's new and changed entries.
+ * import.c also deletes the entries that the catalogue no longer has, and the parts that no dataset
+ * needs any more. */
 #ifndef FC_NODE_INGEST_IMPORT_IMPORT_RUN_H
 #define FC_NODE_INGEST_IMPORT_IMPORT_RUN_H
 
@@ -12,13 +14,16 @@ struct fc_harvesting {
     const struct fc_harvest *harvest; /* the import's options */
     const struct fc_rdf *rdf;         /* the catalogue */
     struct fc_harvest_counts *counts;
-    /* A bitmap by term id in `rdf`, which marks the entries that the catalogue lists. */
+    /* A bitmap by term id in `rdf`, which marks the entries that the catalogue lists. A listed
+     * entry is not deleted, even if the catalogue does not describe it. */
     uint8_t *listed;
     struct fc_harvest_names gone; /* entries of the feed that the catalogue no longer has */
     /* The keys of the parts that the feed has. A part is an extra entry that holds a piece of a
      * large dataset. */
     struct fc_harvest_names parts;
-    struct fc_harvest_keys given; /* entries and parts that the catalogue has now */
+    /* The keys of the entries and parts that the catalogue has produced in this run. They are
+     * compared with `parts` to find the parts that are left over. */
+    struct fc_harvest_keys given;
     /* The keys that the feed had before the import. The list is incomplete if `harvest->part` is
      * set, which says that `rdf` is only an excerpt of the catalogue. */
     struct fc_harvest_keys there;

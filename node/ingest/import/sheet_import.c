@@ -158,6 +158,8 @@ static void report_newer(struct run *run, const char *key)
     (void)snprintf(message, sizeof message, "%s was added or changed after the export%s", key,
                    run->import->options.force ? ", and --force deletes it"
                                               : " and is kept. Use --force to delete it anyway");
+    /* Without --force, the message is a warning about the file as a whole, with no worksheet, row
+     * or column. */
     if (!run->import->options.force)
         on_problem(
             run, &(struct fc_sheet_problem){"newer_offer", true, "", 0, "", "", key, message, ""});
@@ -267,6 +269,9 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     return err;
 }
 
+/* Makes one pass over the files: lists the feed's keys, sends each offer to on_offer, and collects
+ * the entries that the files lack in `result->gone`. The offers are published unless `result->dry`
+ * is set. */
 static enum fc_err read_files(struct run *run)
 {
     const struct fc_sheet_import *import = run->import;
@@ -326,7 +331,7 @@ static void finish_run(struct run *run)
     free(run->in_files.list);
 }
 
-/* Ends a listing with an error, which shows that it is not empty. */
+/* Stops a listing at its first entry. So a listing that returns FC_OK was empty. */
 static enum fc_err stop_at_first(void *ctx, const struct fc_message_entry *entry)
 {
     (void)ctx, (void)entry;
@@ -384,8 +389,10 @@ enum fc_err fc_sheet_import(const struct fc_sheet_import *import, struct fc_shee
 {
     *result = (struct fc_sheet_result){.end = FC_SHEET_READ};
     fc_resident_budget_start(RESIDENT_BYTES);
-    /* The first pass is needed only if a late row could refuse the import. The last condition holds
-     * if the feed has restricted offers for another audience. */
+    /* The checking pass is needed if the import could be refused after some rows were signed. That
+     * can happen through any problem in strict mode, the deletion limit, a later file that is
+     * unreadable, or a restricted offer for another audience. The call tests whether the feed has
+     * such an offer. */
     if (import->strict || import->plan->limited || import->count > 1 ||
         fc_held_for_others(import->plan->publisher, stop_at_first, NULL) != FC_OK)
         check_files(import, result);

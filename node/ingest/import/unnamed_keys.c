@@ -23,7 +23,9 @@ struct matcher {
     const struct fc_harvest *harvest;
     struct fc_rdf *rdf;                 /* the catalogue */
     struct fc_dcat_generated generated; /* the range of term ids in `rdf` that are generated IRIs */
-    struct key *keys;                   /* of the feed's entries, in the order of `feed_traits` */
+    /* The generated keys in the feed that belong to this catalogue, in the order of
+     * `feed_traits`. */
+    struct key *keys;
     size_t key_count, key_cap;
     struct fc_harvest_keys hashes; /* the hashes of `keys` */
     struct fc_harvest_keys taken;  /* all generated keys in the feed, whoever published them */
@@ -72,6 +74,8 @@ static enum fc_err collect_generated_key(void *ctx, const struct fc_message_entr
     return fc_harvest_keys_add(&matcher->hashes, hash);
 }
 
+/* Parses an entry of the feed into the graph `document`. `done` becomes true once there is nothing
+ * left to parse: either the entry has no content, or the fast parser has read it. */
 enum fc_err fc_imported_read(struct fc_rdf *document, const char *key, enum fc_err lookup_err,
                              struct fc_span content, fc_rdf_id *entry)
 {
@@ -149,7 +153,9 @@ static enum fc_err generate_unused_iri(struct matcher *matcher, fc_rdf_id id, fc
     return fc_rdf_intern_iri(matcher->rdf, key.text, name);
 }
 
-/* Sets `names[id]` to the new IRI of each term that must be renamed. */
+/* Fills in the table for fc_rdf_rename. A catalogue entry with a partner in the feed takes the
+ * partner's key. An entry without a partner is new, and keeps its generated IRI unless that is one
+ * of `keys`. */
 static enum fc_err choose_names(struct matcher *matcher, fc_rdf_id *names)
 {
     enum fc_err err = FC_OK;
@@ -192,6 +198,8 @@ static void matcher_finish(struct matcher *matcher)
     free(matcher->taken.list);
 }
 
+/* Renames the catalogue's entries without an IRI of their own to the keys that they already have in
+ * the feed. */
 enum fc_err fc_unnamed_keys_keep(const struct fc_harvest *harvest, struct fc_catalogue *catalogue,
                                  bool is_complete)
 {

@@ -30,6 +30,8 @@ static enum fc_err list_offer(void *ctx, const struct fc_own_offer *offer)
     return listing->each(listing->ctx, &offer->entry);
 }
 
+/* Lists the entries for the publisher's audience: its group's offers, or else the public
+ * entries. */
 enum fc_err fc_held_entries(const struct fc_publisher *publisher,
                             enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
                             void *ctx)
@@ -41,6 +43,8 @@ enum fc_err fc_held_entries(const struct fc_publisher *publisher,
     return fc_client_entries(publisher->client, participant, each, ctx);
 }
 
+/* Lists the publisher's restricted offers that are outside its group, or all of them if it has no
+ * group. */
 enum fc_err fc_held_for_others(const struct fc_publisher *publisher,
                                enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
                                void *ctx)
