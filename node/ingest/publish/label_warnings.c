@@ -17,7 +17,8 @@ enum { PREVIEW_BYTES = 2 * 1024 * 1024, PREVIEW_CHANGES = 1024 }; /* in one requ
 struct fc_label_warnings {
     bool has_attested_offers; /* the feed had an attested offer before the first change */
     bool dry_run;
-    struct fc_buf changes; /* packed, and not yet shown to the node */
+    /* The `change_count` planned changes, packed for the next request_forecast. */
+    struct fc_buf changes;
     uint32_t change_count;
     struct fc_buf forecast;        /* the node's answer, until the change has been made */
     struct fc_label_losses losses; /* the labels that the changes so far have ended */
@@ -152,8 +153,8 @@ static bool is_labelled_again(struct fc_publisher *publisher, const struct fc_la
     return found;
 }
 
-/* `losses->named` describes only the first few losses. Returns whether further offers lose
- * labels. */
+/* Whether more offers lose labels than `losses->named` shows. That array has only the first few
+ * losses, and adjacent items may concern the same offer. */
 static bool has_unlisted_losses(struct fc_label_losses *losses)
 {
     size_t named_offers = 0;

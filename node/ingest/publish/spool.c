@@ -90,10 +90,13 @@ static void append_bytes(struct block *block, const void *bytes, size_t len)
     block->len += len;
 }
 
-/* Returns a number that sorts documents as spool.h describes. It is made from the first 64 bits of
- * a key's hash; a part uses the key of its dataset. The top bit is set for parts and for datasets
- * that have parts, so they follow all ordinary entries. Among them, the lowest bit is 0 for a part
- * and 1 for the dataset, which thus comes directly after its parts. */
+/* Returns a number that sorts documents as spool.h describes. Its bits are, from the highest:
+ *
+ * - for an ordinary entry: 0, then 63 bits of its key's hash;
+ * - for a part: 1, then 62 bits of the hash of its dataset's key, then 0;
+ * - for a dataset with parts: 1, then the same 62 bits, then 1.
+ *
+ * So ordinary entries come first, and each dataset directly follows its parts. */
 static uint64_t sort_key_of(const struct fc_spooled *document)
 {
     const uint64_t upper_half = 1ULL << 63;

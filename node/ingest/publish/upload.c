@@ -93,8 +93,11 @@ static const char *explain_error(const struct fc_shipment *shipment, enum fc_err
                            : fc_publisher_explain(config->publisher, err);
 }
 
-/* Sends the items in [from, to). If the node rejects them, bisects the range to find the invalid
- * ones. */
+/* Sends the items in [from, to) as one delta. If the node rejects the delta, each half is sent in
+ * turn, until the invalid items are alone and can be reported.
+ *
+ * `*quota_full` is set once a single item exceeds the quota. While it is set, ranges are reported
+ * as failed without being sent. */
 static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint32_t to,
                               bool *quota_full)
 {
@@ -252,6 +255,7 @@ static enum fc_err send_items(struct fc_shipment *shipment)
     bool quota_full = false;
     for (uint32_t from = 0, to = 0; err == FC_OK && from < shipment->count; from = to) {
         size_t bytes = 0, wanted = next_delta_bytes(shipment);
+        /* Extend the range to the wanted size, and then further while it ends with a part. */
         while (to < shipment->count && (bytes < wanted || is_part(&shipment->items[to - 1])))
             bytes += shipment->items[to++].bytes.len + FC_PACE_ENTRY_BYTES;
         make_ops(shipment, from, to);
