@@ -36,8 +36,9 @@ static struct fc_background_call *dequeue_waiting(const struct fc_call_kind *kin
     return call;
 }
 
-/* Runs or cancels the call, and wakes those who wait for it. The caller holds the lock, which is
- * released during the callbacks. */
+/* Runs the call, or cancels it if `should_run` is false, and wakes the threads that wait for it.
+ * The caller holds the lock, which is released during the callbacks. `then` may free the call, so a
+ * call with that callback is not touched afterwards. */
 static void complete_call(struct fc_background_call *call, bool should_run)
 {
     const bool is_awaited = !call->then;

@@ -21,9 +21,9 @@ struct run {
     const struct fc_register_import *import;
     struct fc_register_sheet sheet;
     struct plan *plans;
-    struct fc_hash_map by_key; /* the first plan with each key */
+    struct fc_hash_map by_key; /* maps a row's key to the index of the first plan that has it */
     struct fc_holders holders;
-    struct fc_own_rows published;
+    struct fc_own_rows published; /* the register's rows that are already in the feed */
     struct fc_offer_lookup lookup;
 };
 
@@ -212,6 +212,8 @@ static void warn_of_surprising_effects(const struct run *run, const struct plan 
             fc_status_name(old->status), row->key);
 }
 
+/* Sets `plan->change` by comparing the line with its published row. For a line with an error,
+ * `change` keeps its initial value, FC_REGISTER_FAILED. */
 static enum fc_err plan_line(struct run *run, struct plan *plan)
 {
     const struct fc_register_row *row = &plan->line->row;
