@@ -61,6 +61,7 @@ struct setup {
     int terminal; /* the terminal whose foreground job it becomes, or -1 */
 };
 
+/* Adds the actions that give the child its terminal, its descriptors and its working directory. */
 static bool add_files(posix_spawn_file_actions_t *actions, const struct setup *setup)
 {
     if (setup->terminal >= 0 &&
@@ -170,7 +171,8 @@ static enum fc_err supervise(pid_t pid, int input, struct limits limits, struct 
     return err;
 }
 
-/* Runs the line, and collects what it writes to the descriptor `output`. */
+/* Runs the command line. The child's descriptor number `output` is connected to a pipe, whose data
+ * is appended to `out`. */
 static enum fc_err run_line(const char *line, struct setup *setup, int output, struct limits limits,
                             struct fc_buf *out, struct fc_error *fault)
 {
@@ -274,7 +276,9 @@ enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, u
 {
     struct termios modes = {0};
     struct fc_buf expanded = {0};
-    /* Prompts go to standard error, so that they never mix with this program's own output. */
+    /* The child's standard output goes to our standard error, so that its prompts never mix with
+     * our own output. If the line has no {out}, run_line replaces that descriptor with the pipe for
+     * the result. */
     struct setup setup = {.files = {STDIN_FILENO, STDERR_FILENO, STDERR_FILENO, -1, -1}};
     const int file = make_input_file(input);
     if (file < 0)
