@@ -16,8 +16,8 @@ struct fc_privacy_state {
     /* The latest "on" rule that this node has obeyed. */
     struct fc_privacy_on last_on;
     /* The hash of the last settled charter under which the node was in sync and found the
-     * federation public. An "on" rule from before that charter is ignored unless it is still in
-     * force. */
+     * federation public, or zero. An "on" rule of an earlier charter must have arrived after that
+     * finding, so the node ignores the rule unless it is in force. */
     struct fc_hash public_charter;
     /* The store is new or restored, so it may lack rules that peers have. Until it has synced, the
      * federation is treated as private. */
@@ -60,8 +60,8 @@ const char *fc_privacy_state_push_refusal(const struct fc_privacy_state *state, 
 /* The privacy state that the event loop shares with the HTTP threads. */
 struct fc_privacy_shared {
     _Atomic uint64_t public_version; /* the version of `public_charter`, or 0 */
-    /* The first flag says that the federation is private only because of a remembered rule, which
-     * the store has lost. The second is a copy of the state's `awaiting_sync`. */
+    /* `on_by_memory` says that the federation is private only because of a remembered rule, which
+     * the store has lost. `waiting` is a copy of the state's `awaiting_sync`. */
     _Atomic bool on_by_memory, waiting;
     struct fc_key node_key; /* this node's public key, which never changes */
 };
