@@ -168,6 +168,7 @@ static bool is_in_phrase(const struct fc_typed_query *typed, const struct fc_wor
 
     if (count < 2)
         return false;
+    /* The -1 means that no language is preferred. */
     fc_expansion_find_concepts(typed->stemmer, -1, words, count);
     for (size_t i = 0; i < count; i++)
         if (words[i].concept != FC_CONCEPT_NONE &&
@@ -183,6 +184,7 @@ static enum fc_err add_unknown_word(struct fc_typed_query *typed, const struct f
 {
     struct fc_word replacement;
     size_t split_at = 0;
+    /* Look for a point at which the word splits into two words that exist. */
     enum fc_err err = fc_run_cut(typed->run, fc_typed_folded_text(word), &split_at);
     if (err != FC_OK)
         return err;
@@ -212,6 +214,7 @@ static enum fc_err add_unknown_word(struct fc_typed_query *typed, const struct f
         return FC_OK;
     }
 
+    /* Try a compound again, but now one known part is enough. */
     if (!add_compound_parts(typed, word, true, source))
         add_word(typed, word, source);
     return FC_OK;
@@ -224,6 +227,7 @@ static enum fc_err read_word(struct fc_typed_query *typed, const struct fc_word 
     source->original = *word;
     if (source->may_be_field && !fc_known_word(fc_typed_folded_text(word)).languages)
         return FC_OK;
+    /* Split a compound whose parts are all known. */
     if (add_compound_parts(typed, word, false, source))
         return FC_OK;
 
@@ -236,7 +240,8 @@ static enum fc_err read_word(struct fc_typed_query *typed, const struct fc_word 
     if (err != FC_OK)
         return err;
 
-    /* No indexed word starts like this one, so a prefix search would be pointless. */
+    /* A word that occurs nowhere needs no prefix search. It is repaired, unless it forms a phrase
+     * with its neighbours. */
     if (!exists) {
         source->prefix_term = 0;
         if (!is_in_phrase(typed, word))

@@ -30,6 +30,9 @@ struct token { /* a typed word */
     uint32_t stop_word_in, known_in;
 };
 
+/* The state of fc_label_match. `words` is its input and `matches` its output; both have
+ * `word_count` elements, one for each expansion word. `tokens` has the same words with their
+ * compounds rejoined. */
 struct matcher {
     const struct fc_thesaurus *thesaurus;
     struct fc_stemmer *stemmer;
@@ -72,6 +75,7 @@ static void read_tokens(struct matcher *matcher)
             end++;
         struct token *token = &matcher->tokens[matcher->token_count++];
         *token = (struct token){.word = matcher->words[first].word, .first = first, .end = end};
+        /* For a compound, read the whole word again from the typed text. */
         if (end > first + 1) {
             struct fc_word_reader reader = fc_word_reader(typed);
             (void)fc_word_next(&reader, &token->word);
@@ -86,6 +90,8 @@ static void read_tokens(struct matcher *matcher)
     }
 }
 
+/* Returns the highest score that `guess` gives to any of `languages`. `reader_language` gets a
+ * bonus, unless it is -1. */
 static uint32_t best_language_score(const struct fc_language_guess *guess, int reader_language,
                                     uint32_t languages)
 {
@@ -252,8 +258,10 @@ static unsigned compare_with_built_in(struct fc_stemmer *stemmer, int language, 
 }
 
 /* Whether the candidate means something other than `concept`, which the built-in table chose for
- * the same words. Its preferred labels in other languages are looked up in that table, and vote.
- * GEMET's "cloud" is "Wolke" in German, so it is about weather, not computing. */
+ * the same words. The candidate's preferred labels in other languages are looked up in that table.
+ * The answer is yes if more of them name another concept than name `concept`.
+ *
+ * For example, GEMET's "cloud" is "Wolke" in German, so it is about weather, not computing. */
 static bool has_other_meaning(const struct matcher *matcher, const struct candidate *candidate,
                               uint16_t concept)
 {
@@ -288,6 +296,8 @@ static bool is_ambiguous(const struct matcher *matcher, const struct token *toke
     return false;
 }
 
+/* Whether a candidate passes step 3: its language is plausible, and it does not conflict with the
+ * built-in table. */
 static bool is_acceptable(const struct matcher *matcher, const struct phrase *phrase,
                           const struct candidate *candidate)
 {
@@ -297,9 +307,10 @@ static bool is_acceptable(const struct matcher *matcher, const struct phrase *ph
     if (single && is_in_other_language(matcher, phrase->first, candidate->languages))
         return false;
 
-    /* The built-in table has also divided the words into phrases; `phrase_offset` is a word's
-     * position in its own. A label that reaches across several of those is accepted, and one that
-     * covers only a part of one is rejected. */
+    /* The built-in table has also divided the words into phrases, and `phrase_offset` is a word's
+     * position in its built-in phrase. If the phrase of the label's last word starts after the
+     * label does, the label spans several phrases, and is accepted. A label that covers only a part
+     * of one phrase is rejected. */
     const bool spans_built_in_phrases = matcher->words[end - 1].phrase_offset < end - 1 - first;
     if (spans_built_in_phrases)
         return true;
