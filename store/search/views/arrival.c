@@ -26,8 +26,10 @@ static uint32_t public_before(struct fc_span mark, const struct fc_index *index)
     return valid ? fc_get_be32(mark.data + 8) : 0;
 }
 
-/* Finds whether the view has documents that no mark covers, and how many public ones come before
- * them. `*before` never decreases from mark to mark, even if `public` is an older snapshot. */
+/* Prepares a view's next mark. `index` is the view's index, and `public` the public replica's.
+ * - `*needed` is set if the view has documents that no mark covers yet.
+ * - `*before` gets the number of public documents that precede those documents. It is never less
+ *   than in the previous mark, even if `public` is an older snapshot. */
 static enum fc_err plan_next_mark(struct fc_index *index, const struct fc_index *public,
                                   bool *needed, uint32_t *before)
 {

@@ -29,6 +29,7 @@ struct overlap {
     struct fc_docs *docs; /* the OWN document of every pair */
 };
 
+/* One view's cache, with a slot for each earlier view that it has been compared with. */
 struct fc_copies {
     uint32_t next; /* the slot to reuse */
     struct overlap overlaps[FC_QUERY_VIEWS_MAX];
@@ -149,8 +150,12 @@ static bool has_same_numbers(const struct side *side, const struct fc_search_run
     return side->commit > 0 && part->number > 0 && side->epoch == part->index->epoch;
 }
 
-/* Starts afresh if either view's numbers may have changed, and otherwise applies only the
- * changes. */
+/* Brings the list of offers that two views share up to date. There are three cases:
+ * - If either view's document numbers may have changed, the list is rebuilt. Every shared offer is
+ *   in both views, so it is enough to go through the smaller one.
+ * - If either view has a new commit, pairs with a document that is no longer visible are dropped,
+ *   and the new documents of both views are looked up.
+ * - Otherwise the list is still current. */
 static enum fc_err update_overlap(struct overlap *overlap, struct fc_search_run *const parts[SIDES])
 {
     enum fc_err err = FC_OK;
@@ -172,6 +177,7 @@ static enum fc_err update_overlap(struct overlap *overlap, struct fc_search_run 
         return FC_OK;
     }
 
+    /* Remember both views' state for the next comparison. */
     for (unsigned i = 0; i < SIDES && err == FC_OK; i++) {
         fc_docs_destroy(overlap->sides[i].seen);
         overlap->sides[i] =

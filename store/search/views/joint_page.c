@@ -14,11 +14,12 @@ struct candidate {
     size_t key_at, key_len; /* its name's sort key, in the merge's `keys` */
 };
 
+/* The hits from all parts' pages, which are then sorted into one page. */
 struct merge {
     struct fc_search_run *run;
     bool by_name;
     struct fc_collation *collation; /* NULL if names are sorted in folded form, or not at all */
-    struct fc_buf keys;
+    struct fc_buf keys;             /* the sort keys of their names, concatenated */
     struct candidate *list;
     size_t count;
 };
@@ -82,6 +83,7 @@ static enum fc_err translate_start(const struct merge *merge, struct fc_search_r
     struct fc_search_run *owner = fc_run_locate(merge->run, &doc);
     uint64_t arrival;
     enum fc_err err = fc_run_arrival(merge->run, start->doc, &arrival);
+    /* Only the owner can look up the cursor's name, so store that name for `part` to use. */
     if (err == FC_OK && merge->by_name) {
         err = fc_run_cursor_name(owner, doc, &start->name, &start->name.whole);
         start->name.has_full_name = true;
