@@ -86,10 +86,13 @@ static size_t copy_source_line(struct fc_span text, size_t line, char *out, size
     }
 }
 
-/* Cuts off the line after a URL's scheme, because a webhook's or a proxy's URL is a secret. */
+/* Cuts off the line after a URL's scheme, because a webhook's or a proxy's URL is a secret. A
+ * tcp:// endpoint is not, so it stays. */
 static void redact_url(char *line)
 {
     char *rest = strstr(line, "://");
+    while (rest && fc_span_ends(fc_span(line, (size_t)(rest - line)), "tcp"))
+        rest = strstr(rest + 1, "://");
     if (rest && strlen(rest) >= strlen("://..."))
         memcpy(rest, "://...", sizeof "://...");
 }
