@@ -45,6 +45,7 @@ bool fc_decimal_read(struct fc_span text, double *out)
             exponent = -exponent;
     }
 
+    /* `value` holds all digits as an integer. For "1.25E1" it is 125, and the shift is -1. */
     int shift = (int)exponent - decimals;
     for (int i = 0; i < abs(shift); i++)
         scale *= 10;

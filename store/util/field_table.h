@@ -17,6 +17,9 @@ struct fc_member {
         FC_MEMBER_OPTIONAL,
         FC_MEMBER_OWN, /* `size` values with a custom encoder and decoder */
     } kind;
+    /* `offset` is the member's position in its struct. `size` is normally its size in bytes. For
+     * FC_MEMBER_OPTIONAL it is the size of one item, and for FC_MEMBER_OWN the number of encoded
+     * values. */
     size_t size, offset;
     uint64_t max;
     void (*put)(struct fc_buf *out, const void *member); /* the custom encoder */

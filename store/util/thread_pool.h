@@ -13,8 +13,9 @@ struct fc_thread_pool_plan {
     uint32_t threads; /* the most threads, including the caller's; 0 means one per online core */
     /* Workers pause while the results that wait to be taken add up to this many bytes. */
     size_t bytes_max;
-    /* Optional callbacks that create and free one thread's private state. The first state is
-     * created for the caller's thread. Creating it returns NULL when out of memory. */
+    /* Two optional callbacks for each thread's private state. `equip` creates a state, or returns
+     * NULL if out of memory, and `put_away` frees it. The first state is created for the caller's
+     * thread. */
     void *(*equip)(void *ctx);
     void (*put_away)(void *ctx, void *thread_state);
     /* Runs a job and returns the size of its result in bytes. */
