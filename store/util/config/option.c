@@ -87,6 +87,8 @@ static void store_quantity(const struct fc_option *option, const char *arg, uint
     }
 }
 
+/* Stores an option's value in its member of the struct `input`. `count` is used only for
+ * FC_OPTION_TEXTS. */
 static error_t store_value(const struct fc_option *option, char *arg, char *input,
                            struct argp_state *state)
 {

@@ -27,6 +27,7 @@ bool fc_numbers_is_oversized(struct fc_span number)
     return errno == ERANGE;
 }
 
+/* Finds the next oversized number from `*at` on, skipping strings. */
 bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number)
 {
     for (size_t i = *at; i < text.len; i++) {
@@ -50,6 +51,7 @@ bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number)
     return false;
 }
 
+/* Copies the text, and replaces each oversized number with the nearest finite double. */
 enum fc_err fc_numbers_bring_in(struct fc_span text, struct fc_buf *out)
 {
     size_t at = 0, copied = 0;

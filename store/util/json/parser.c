@@ -46,9 +46,12 @@ static uint32_t read_escape(const uint8_t **at, const uint8_t *end)
     return code;
 }
 
-/* The code point of the escape or surrogate pair at `*at`. The lenient results must not change,
- * because stored documents are indexed by them: a high surrogate combines with any \uXXXX after it,
- * and otherwise becomes a question mark. */
+/* Decodes the escape or surrogate pair at `*at`, and advances `*at` past it. An unpaired surrogate
+ * gives `invalid_code`, unless the parser is lenient. A lenient parser:
+ * - combines a high surrogate with any Unicode escape that follows it;
+ * - turns any other high surrogate into a question mark;
+ * - returns a lone low surrogate as it is.
+ * These results must not change, because stored documents are indexed by them. */
 static uint32_t read_code_point(struct fc_json_parser *parser, const uint8_t **at,
                                 const uint8_t *end)
 {
