@@ -73,12 +73,15 @@ enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_
                               const struct fc_json_view **value, struct fc_error *error)
 {
     size_t end;
+    /* The encoding is still unchecked. Text may follow the value only if the caller asks for
+     * `used`. */
     return read_root(arena, text, false, !used, used ? used : &end, value, error);
 }
 
 enum fc_err fc_json_view_read_validated(struct fc_arena *arena, struct fc_span text, size_t *used,
                                         const struct fc_json_view **value, struct fc_error *error)
 {
+    /* The text is known to be UTF-8, and may continue after the value. */
     return read_root(arena, text, true, false, used, value, error);
 }
 

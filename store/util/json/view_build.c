@@ -122,6 +122,8 @@ static bool index_members(struct fc_json_loader *loader, struct fc_json_view *ob
     return true;
 }
 
+/* Removes the duplicate names of a large object. Sorting its members into `index` puts equal names
+ * next to each other, the earliest first. */
 static bool drop_duplicates_by_sorting(struct fc_json_loader *loader, struct fc_json_view *object)
 {
     if (!index_members(loader, object))

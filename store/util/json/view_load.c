@@ -40,7 +40,8 @@ static size_t lenient_utf8_len(struct fc_span text)
 }
 
 /* Whether the document ends here. Two kinds of trailing garbage are tolerated, so that stored
- * documents stay readable: a NUL after a regular document, and a string that is never closed. */
+ * documents stay readable: a NUL after a regular document, and a string that is never closed. The
+ * parser is passed by value, so the caller's position and error do not change. */
 static bool at_end(struct fc_json_parser parser)
 {
     struct fc_span text;
@@ -122,6 +123,8 @@ static enum fc_err check_strictly(struct fc_span text, struct fc_error *error)
     return fc_strict_check(text, error);
 }
 
+/* The tree always comes from the lenient pass; the strict check can only reject the text. If both
+ * fail, the strict check's error is returned, because it has the more precise description. */
 enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
                               const struct fc_json_view **value, struct fc_error *error)
 {

@@ -108,6 +108,7 @@ void fc_spill_free(void *memory, size_t bytes)
     munmap(memory, bytes);
 }
 
+/* Releases the resident pages of a large allocation that is idle. */
 void fc_spill_rest(void *memory, size_t bytes)
 {
     /* An allocation of this size is a shared mapping, so MADV_DONTNEED does not discard its

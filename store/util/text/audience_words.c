@@ -71,6 +71,7 @@ static unsigned classes_of(struct fc_span text)
     unsigned classes = class_of_name(phrase);
     if (classes != 0 || !strchr(phrase, ' '))
         return classes;
+    /* Look up each word in list form: "|for all|" gives "|for|" and then "|all|". */
     for (const char *at = phrase + 1; *at; at += strcspn(at, " |") + 1) {
         (void)snprintf(word, sizeof word, "|%.*s|", (int)strcspn(at, " |"), at);
         const unsigned found = class_of_name(word);
