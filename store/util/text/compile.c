@@ -232,6 +232,7 @@ static void end_row(struct table *table)
 static void read_row(struct table *table, char *line)
 {
     const char *values[COLUMNS] = {"", ""};
+    /* Split the line at "=": `rest` gets the columns, and `names` what follows them, or NULL. */
     char *names = line, *rest = next_field(&names, '=');
     end_row(table);
     table->rows++;
@@ -248,6 +249,7 @@ static void read_row(struct table *table, char *line)
     else
         check_key(table, values[0]);
 
+    /* Open the string of names, which end_row closes. */
     if (table->names != NO_NAMES)
         (void)fputs("\"|", table->out);
     if (names)

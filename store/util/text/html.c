@@ -293,6 +293,8 @@ static struct tag parse_tag(struct source *in, size_t start)
     if (tag_end == 0)
         return (struct tag){.effect = NONE};
 
+    /* Skip a hidden element's content, up to its end tag. The end tag is parsed by the next
+     * call. */
     if (tag.effect == HIDDEN && !tag.closes) {
         memcpy(closing_tag + 2, in->text + name, at - name);
         size_t closing = find_ignoring_case(in, tag_end, closing_tag, at - name + 2);
