@@ -117,6 +117,7 @@ static enum fc_err read_takedowns(struct worker *worker, struct fc_replica *repl
         return err;
     for (size_t at = 0; at < worker->takedowns.len; at += sizeof item) {
         memcpy(&item, worker->takedowns.data + at, sizeof item);
+        /* The first byte of an entry's key hash is the number of its shard. */
         sums[item.key_hash.b[0]] += fc_get_be64(item.stamp);
     }
     for (unsigned i = 0; i < FC_SPARQL_SHARDS; i++) {
@@ -164,6 +165,8 @@ static enum fc_err begin_read(struct worker *worker, struct fc_replica **replica
         queue_all(worker);
     }
     worker->withhold_reason = withhold_reason;
+    /* If neither the setting nor a known rule makes the node private, it withholds entries only
+     * because it has not synced yet. The triple store is then left alone, not emptied. */
     worker->privacy_unknown =
         withhold_reason && state.setting == FC_PRIVACY_BY_RULE && !state.rule_on;
 
@@ -428,7 +431,7 @@ static enum fc_err check_shard(struct worker *worker)
     shard->hinted = shard->queued = false;
     if (err == FC_OK && !worker->privacy_unknown && !fc_hash_eq(&digest, &shard->digest)) {
         err = sync_shard(worker, fc_buf_span(&wanted));
-        shard->digest = digest;
+        shard->digest = digest; /* after an error, handle_failure clears it */
     }
     fc_buf_finish(&wanted);
     return err;

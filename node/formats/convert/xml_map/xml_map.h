@@ -114,7 +114,8 @@ fc_xml_callback fc_xml_map_titles;
  * there are several names, this records their order as schema:creditText "A; B". */
 fc_xml_callback fc_xml_map_credit;
 
-/* Marks a key as described in this graph, and returns whether it was marked before. */
+/* Detects duplicate records. Marks `key`, a record's IRI, and returns whether it was marked before.
+ * The mark is kept in the graph, so it outlives this record's map. */
 bool fc_xml_test_and_mark_key(struct fc_xml_map *map, const char *key);
 
 /* Returns the code of a file format, such as "CSV", from the extension in a URL's path. Returns
