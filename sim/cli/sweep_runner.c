@@ -307,7 +307,7 @@ static bool count_resumed(void *ctx, const struct fc_run_row *row)
     return count_run(runner, row->run);
 }
 
-/* Works out which runs are to be done. With --resume, it first removes incomplete runs from the
+/* Determines which runs are to be done. With --resume, it first removes incomplete runs from the
  * output files, and counts the complete ones. */
 static bool prepare(struct runner *runner)
 {

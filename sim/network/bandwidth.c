@@ -127,7 +127,7 @@ static uint64_t duration_us(const struct fc_network *network, const struct fc_ha
  *
  * The event normally marks the last bit. `length_us` then stays 0, as if the whole message arrived
  * at once. If the receiver's downlink is limited, the event marks the first bit instead, and
- * fc_network_enter_downlink later works out when the message is complete. */
+ * fc_network_enter_downlink later determines when the message is complete. */
 uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *message,
                              uint64_t last_bit_us, uint64_t not_before_us)
 {

@@ -492,14 +492,13 @@ static bool warn_if_retired(const struct fc_cli *cli, const struct fc_own_keys *
  * A bad `status` stops the review. Two flags let the other items be signed, and only change the
  * exit status at the end. `refused` means that something that the governor asked for was not done,
  * and gives FC_EXIT_REFUSED. Otherwise `review.skipped`, which means that an item was left out,
- * gives FC_EXIT_PARTLY. */
+ * gives FC_EXIT_PARTLY. A record in a FILE argument that cannot take effect counts as refused. */
 static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, const char *path,
                                const struct fc_ledger *ledger, const struct fc_own_keys *own_keys)
 {
     struct fc_review review = {0};
     bool any_chosen = false, any_complete = false; /* a returned file may already be fully signed */
-    /* With --yes FILE, the file's records are saved for the other governors even if there is
-     * nothing to sign here. */
+    /* --yes FILE saves the records for the other governors, even if nothing is signed here. */
     bool must_forward = input->yes && input->path_count > 0 && !input->common.records;
     bool refused = false; /* the review goes on, but ends in FC_EXIT_REFUSED */
     /* The guard is the context for checking drafts of the next charter (see review_charters.c). */
@@ -521,8 +520,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     if (status == FC_EXIT_OK)
         status = fc_review_find_duplicates(cli, ledger, input->common.records, &review);
     fc_review_count_signatures(&review, ledger, own_keys->keys, own_keys->count);
-    /* Of certificates that differ only in their start time, keep the one with the most
-     * signatures. */
+    /* Of certificates that differ only in their start time, keep the most widely signed. */
     fc_review_keep_one_certificate(&review);
     fc_review_assign_ids(&review); /* fewer items may share an id now */
     fc_review_find_declined(cli, own_keys, ledger, &review);
@@ -537,7 +535,6 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     fc_review_choose_parts(&review);
     if (status == FC_EXIT_OK)
         status = check_terms(cli, input, &review);
-    /* `named_has_no_effect` means that a record in a FILE argument cannot take effect. */
     if (status == FC_EXIT_OK &&
         (skip_unsignable(cli, own_keys, ledger, &review) || review.named_has_no_effect))
         refused = true;

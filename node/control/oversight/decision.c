@@ -450,7 +450,7 @@ static void apply_privacy(const struct fc_classifier *classifier, const struct f
 
 /* -- all kinds --------------------------------------------------------------------------------- */
 
-/* Classifies a certificate, revocation or takedown. Its status is first worked out as if the record
+/* Classifies a certificate, revocation or takedown. Its status is first determined as if the record
  * counted, and then overridden if it does not. */
 static enum fc_err classify_governed(struct fc_classifier *classifier, const struct fc_held *held,
                                      struct fc_decision *out)

@@ -5,7 +5,7 @@
  * stored under that key (`target->op->key`), and a restricted offer under an opaque key derived
  * from it (`target->id`). A change of audience between public and a group therefore becomes two
  * operations: a put under one key and a deletion of the other. The second is counted in
- * `extra_count`, so that the user is told of only one change.
+ * `extra_count`, so that the user sees only one change.
  *
  * A target is one operation together with what the feed has under its key now. `target->group`
  * names the group of the existing offer, and is NULL unless that offer could be decrypted. A draft

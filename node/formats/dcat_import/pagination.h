@@ -17,7 +17,7 @@ struct fc_dcat_pages {
     const char *next; /* URL of a missing page, owned by the graph; or NULL */
 };
 
-/* Works out which pages a sorted graph contains. */
+/* Determines which pages a sorted graph contains. */
 void fc_dcat_pages_read(const struct fc_rdf *rdf, struct fc_dcat_pages *pages);
 
 /* Calls back with the URLs that follow a page: the next page, or all children in a tree. */

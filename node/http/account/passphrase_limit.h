@@ -12,7 +12,7 @@ enum { FC_GUESSES_MAX = 5, FC_GUESS_PERIOD_S = 600 };
  * returns the number of seconds to wait. `now_us` is from the monotonic clock. */
 uint64_t fc_passphrase_limit_take(const struct fc_key *key, uint64_t now_us);
 
-/* Takes back one attempt that turned out not to be a wrong guess. */
+/* Refunds one attempt that turned out not to be a wrong guess. */
 void fc_passphrase_limit_refund(const struct fc_key *key);
 
 #endif

@@ -24,7 +24,7 @@ enum fc_err fc_colleague_create_token(const struct fc_home *home, const char *pr
     return fc_token_new(home, token, token_text);
 }
 
-/* Works out the name of a token's holder and their roles for the participant, if any. */
+/* Determines the name of a token's holder and their roles for the participant, if any. */
 static enum fc_err describe_token_holder(const struct fc_home *home,
                                          const struct fc_hash *participant,
                                          const struct fc_token *token, struct fc_colleague *out)

@@ -1,6 +1,6 @@
 /* Besides offers, a view stores bookkeeping rows, called notes. Each encrypted ("outer") entry has
  * a note called its link, which records the result of the last attempt to decrypt the entry. An
- * update loads the old link, works out the new one, and stores it if it differs.
+ * update loads the old link, determines the new one, and stores it if it differs.
  *
  * A decrypted offer is shown under its real key. A provider may put the same real key into several
  * encrypted entries, so each of them gets a second note, its claim to that key. Only the entry with

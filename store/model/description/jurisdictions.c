@@ -230,7 +230,7 @@ static int compare_jurisdictions(const void *a, const void *b)
     return order != 0 ? order : fc_desc_compare(left->party, right->party);
 }
 
-/* Builds the result from the sorted list, and works out which roles are stated, denied or not
+/* Builds the result from the sorted list, and determines which roles are stated, denied or not
  * mentioned. Sets of roles are bit masks.
  *
  * add_provider adds a seat and headquarters even if their countries are unknown. If no seat at all

@@ -1,7 +1,7 @@
 /* The internals of JSON-LD expansion (JSON-LD 1.1 API, 5.1.2), which turns JSON into "items":
- * nodes, values and lists with full IRIs. For each JSON object, scopes.c first works out the active
- * context. keywords.c and expand.c then collect its members in a struct fc_ld_object, and object.c
- * turns that into the result.
+ * nodes, values and lists with full IRIs. For each JSON object, scopes.c first determines the
+ * active context. keywords.c and expand.c then collect its members in a struct fc_ld_object, and
+ * object.c turns that into the result.
  *
  * A "term" is a name that a context defines. Its definition may carry a "scoped" context, which
  * applies where the term is used as a property or as a type. An "embedded" context is an object's

@@ -1,4 +1,4 @@
-/* Works out which contexts apply to a JSON object (JSON-LD 1.1 API, 5.1.2, steps 7 to 11).
+/* Determines which contexts apply to a JSON object (JSON-LD 1.1 API, 5.1.2, steps 7 to 11).
  *
  * A term's definition may carry a "scoped" context, which applies where the term is used as a
  * property or as a type. A type's scoped context does not reach into nested nodes, so a nested node
