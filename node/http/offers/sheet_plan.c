@@ -31,12 +31,13 @@ static int by_key_hash(const void *a, const void *b)
                        &((const struct fc_plan_entry *)b)->key_hash);
 }
 
-/* Returns the entry that an earlier round loaded for this key, or NULL if none has. */
+/* Returns the entry that an earlier round loaded for this key, or NULL if none has. `key` is NULL
+ * for a row that failed before its key was known. */
 static const struct fc_plan_entry *find_entry(const struct fc_sheet_plan *plan, const char *key)
 {
-    const struct fc_plan_entry wanted = {.key_hash = fc_key_hash(fc_span_str(key))};
-    if (plan->sorted_count == 0)
+    if (!key || plan->sorted_count == 0)
         return NULL;
+    const struct fc_plan_entry wanted = {.key_hash = fc_key_hash(fc_span_str(key))};
     return bsearch(&wanted, plan->entries, plan->sorted_count, sizeof wanted, by_key_hash);
 }
 
@@ -203,7 +204,7 @@ static enum fc_err plan_offer(struct fc_sheet_plan *plan, const struct fc_sheet_
 static enum fc_err add_offer(void *ctx, const struct fc_sheet_offer *offer)
 {
     struct fc_sheet_plan *plan = ctx;
-    const struct fc_plan_entry *existing = offer->key ? find_entry(plan, offer->key) : NULL;
+    const struct fc_plan_entry *existing = find_entry(plan, offer->key);
     const bool has_audience = plan->audience.group[0] || plan->audience.is_public;
     struct fc_sheet_offer adjusted = *offer;
     if (existing && existing->restricted && (existing->unreadable || !has_audience))
