@@ -29,7 +29,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: fedcat
-          image: registry.example/fedcat:0.4.0
+          image: registry.example/fedcat:0.5.0
           command:
             - /bin/sh
             - -c
