@@ -14,7 +14,7 @@ export async function likeness() {
   const { page, open, close } = await reader(), context = await browser.newContext({ javaScriptEnabled: false }), plain = await context.newPage();
   await open("/help");
   const known = await page.evaluate((all) => all.map((language) => Intl.DisplayNames.supportedLocalesOf(language).length > 0 && {
-    country: new Intl.DisplayNames(language, { type: "region" }).of("FR"), until: new Intl.DateTimeFormat(language, { dateStyle: "long" }).format(new Date("2027-11-18T12:00:00Z")),
+    country: new Intl.DisplayNames(language, { type: "region" }).of("FR"), until: new Intl.DateTimeFormat(language, { dateStyle: "long" }).format(new Date("2047-11-18T12:00:00Z")),
     price: new Intl.NumberFormat(language, { style: "currency", currency: "EUR" }).format(2.4),
   }), languages);
   for (const [i, language] of languages.entries()) {
