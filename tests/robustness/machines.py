@@ -22,7 +22,7 @@ ENVIRONMENT = {name: value for name, value in os.environ.items()
 
 
 class Violation(Exception):
-    """A broken rule of docs/develop/testing.md. Shrinking keeps the `kind`, such as "6 crash"."""
+    """A broken rule of README.md. Shrinking keeps the `kind`, such as "6 crash"."""
 
     def __init__(self, kind, detail):
         self.rule, name = int(kind[0]), kind[2:]
