@@ -221,8 +221,9 @@ static bool next_permutation(struct neighbour *neighbours, size_t count)
 }
 
 /* Whether neighbours with the same related hash are interchangeable: each occurs once, and has no
- * blank neighbour but `parent`. Every order of them then gives the same path, so only the first
- * needs to be tried. */
+ * blank neighbour but `parent`. Their orders need not be tried. Either none has a label, and every
+ * order gives the same path, or all were labelled in an earlier group, and sorting finds the
+ * smallest. */
 static bool are_interchangeable(struct fc_canon_state *state, uint32_t parent,
                                 const struct neighbour *neighbours, size_t count)
 {
@@ -241,6 +242,28 @@ static bool are_interchangeable(struct fc_canon_state *state, uint32_t parent,
         }
     }
     return true;
+}
+
+/* Returns a key that orders a temporary label as a path's text does: digit by digit, and with "b10"
+ * before "b1", because the "_" that follows a label sorts after every digit. The key has one
+ * decimal digit in each four bits, from the top, and is padded with 0xf. */
+static uint64_t text_order_of(uint32_t label)
+{
+    uint64_t key = UINT64_MAX;
+    do {
+        key = key >> 4 | (uint64_t)(label % 10) << 60;
+        label /= 10;
+    } while (label > 0);
+    return key;
+}
+
+static int compare_labels(const void *a, const void *b, void *ctx)
+{
+    const struct fc_canon_state *state = ctx;
+    const struct neighbour *x = a, *y = b;
+    const uint64_t first = text_order_of(state->nodes[x->node].temporary_label);
+    const uint64_t second = text_order_of(state->nodes[y->node].temporary_label);
+    return (first > second) - (first < second);
 }
 
 /* Whether too few steps remain even to list every permutation of the sorted nodes. */
@@ -268,10 +291,13 @@ static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
     struct fc_buf best = {0}, path = {0}, best_order = {0};
     uint32_t issued_before = state->issued_count;
     enum fc_err err = FC_OK;
-    /* If the order cannot matter, write the only path straight to the output. `best` is still
+    /* If the best order is known, write its path straight to the output. `best` is still
      * empty, so nothing is pruned. */
-    if (count == 1 || are_interchangeable(state, parent, neighbours, count))
+    if (count == 1 || are_interchangeable(state, parent, neighbours, count)) {
+        if (count > 1 && state->nodes[neighbours[0].node].temporary_label != FC_CANON_NONE)
+            qsort_r(neighbours, count, sizeof *neighbours, compare_labels, state);
         return build_path(state, neighbours, count, hash_input, &best);
+    }
     if (has_too_many_permutations(state, neighbours, count))
         return FC_E_BOUND;
 

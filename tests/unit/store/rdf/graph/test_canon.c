@@ -10,6 +10,8 @@
 #include "net/wire/rng.h"
 #include "store/rdf/graph/canon.h"
 #include "store/rdf/parse/read.h"
+#include "store/util/append.h"
+#include "store/util/crypto.h"
 #include "store/util/json/json.h"
 #include "store/util/os/file.h"
 #include "tests/support/data.h"
@@ -196,6 +198,28 @@ static void order_and_labels_do_not_matter(void **state)
     }
 }
 
+/* Two chains each end in two leaves that are linked twice, and get the temporary labels b9 and b10.
+ * The expected hash is that of the output of npm's rdf-canonize 5.0.0. */
+static void labelled_leaves_are_ordered_as_text(void **state)
+{
+    struct fc_buf text = {0}, out = {0};
+    (void)state;
+    for (const char *chain = "ab"; *chain; chain++) {
+        for (int i = 0; i < 9; i++)
+            fc_buf_format(&text, "_:%c%d <urn:next3> _:%c%d .\n", *chain, i, *chain, i + 1);
+        fc_buf_format(&text, "_:%c0 <urn:name> \"%c\" .\n", *chain, *chain);
+        for (const char *leaf = "xy"; *leaf; leaf++)
+            for (const char *link = "pq"; *link; link++)
+                fc_buf_format(&text, "_:%c9 <urn:%c> _:%c%c .\n", *chain, *link, *chain, *leaf);
+    }
+    canonical(&text, &out);
+    const struct fc_hash hash = fc_sha256(fc_buf_span(&out));
+    assert_string_equal(fc_hex_of(&hash),
+                        "33755e4d33798ce634ef53b5d40566c8356e71c34811df90da4870d8b71d7f11");
+    fc_buf_finish(&text);
+    fc_buf_finish(&out);
+}
+
 /* A ring of nodes that are all alike: each leads to the next, without end. */
 static void work_has_a_bound(void **state)
 {
@@ -223,6 +247,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(w3c),
         cmocka_unit_test(order_and_labels_do_not_matter),
+        cmocka_unit_test(labelled_leaves_are_ordered_as_text),
         cmocka_unit_test(work_has_a_bound),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
