@@ -181,6 +181,10 @@ enum fc_exit fc_governance_key(struct fc_cli *cli, const char *kind, const char 
         status = fc_cli_key_path(cli, kind, name, &in_home);
     if (status != FC_EXIT_OK)
         return status;
+    /* A name such as "alice.key" that keys/ lacks was meant as a file, so report that as missing. */
+    const char *extension = strrchr(name, '.');
+    if (in_home && extension && strcmp(extension, ".key") == 0 && access(in_home, F_OK) != 0)
+        is_file = true;
     const char *path = is_file ? name : in_home;
     if (fc_passphrase_open_key(cli, path, key, &status) == FC_OK &&
         strcmp(fc_key_kind_name(key->kind), kind) != 0) {
