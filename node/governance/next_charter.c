@@ -134,3 +134,19 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
     fc_record_file_finish(&file);
     return err;
 }
+
+enum fc_err fc_drafts_copy(const struct fc_cli *cli, const char *from, const char *to)
+{
+    struct fc_record_file file;
+    char *source = fc_drafts_path(cli, from), *target = fc_drafts_path(cli, to);
+    enum fc_err err = read_drafts(source, &file);
+    for (size_t i = 0; i < file.count && err == FC_OK; i++) {
+        struct fc_next_charter draft;
+        if (fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &draft))
+            err = fc_drafts_add(target, &draft, false);
+    }
+    fc_record_file_finish(&file);
+    free(target);
+    free(source);
+    return err;
+}

@@ -90,6 +90,21 @@ void fc_signed_decisions_add(struct fc_cli *cli, const struct fc_signing *signin
     }
 }
 
+enum fc_err fc_signed_decisions_copy(const struct fc_cli *cli, const struct fc_key *key,
+                                     const char *from, const char *to)
+{
+    struct fc_buf records = {0};
+    char *source = fc_beside_key_path(cli, from, "decisions");
+    char *target = fc_beside_key_path(cli, to, "decisions");
+    enum fc_err err = read_into(source, &records);
+    if (err == FC_OK && records.len > 0)
+        err = add_to_file(target, key, NULL, fc_buf_span(&records));
+    free(target);
+    free(source);
+    fc_buf_finish(&records);
+    return err;
+}
+
 /* Appends the partly signed records that wait in the home. */
 static enum fc_err read_waiting(const struct fc_cli *cli, const struct fc_ledger *ledger,
                                 struct fc_buf *out)

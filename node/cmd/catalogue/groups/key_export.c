@@ -8,6 +8,7 @@
 #include "node/cmd/catalogue/groups/after_recovery.h"
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/governance/governance.h"
+#include "node/governance/signed_decisions.h"
 #include "node/state/config/config.h"
 #include "node/state/home/marks.h"
 #include "node/state/home/node_operator.h"
@@ -33,7 +34,22 @@ static bool file_equals(const char *path, struct fc_span text)
     return is_equal;
 }
 
-/* Copies a key file and marks the key as exported. Never overwrites a file. `reader` is the
+/* A governor goes on signing with the copy. It must know what the original has signed, or it could
+ * sign a rival charter, or one that drops a decision. */
+static void export_signing_history(struct fc_cli *cli, const struct fc_key *key, const char *from,
+                                   const char *to)
+{
+    enum fc_err err = fc_drafts_copy(cli, from, to);
+    if (err == FC_OK)
+        err = fc_signed_decisions_copy(cli, key, from, to);
+    if (err != FC_OK)
+        fc_cli_warn(cli,
+                    "cannot copy the .charters and .decisions files of %s (%s): put them beside %s "
+                    "before you sign with it",
+                    from, fc_err_text(err), to);
+}
+
+/* Copies a key file and marks the key as exported. Never overwrites a key. `reader` is the
  * participant of a reading key, and otherwise NULL. */
 static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struct fc_hash *reader,
                                const char *to)
@@ -63,6 +79,8 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", failed_path ? failed_path : "a key");
 
+    if (key.kind == FC_KEY_GOVERNOR)
+        export_signing_history(cli, &key.public_key, from, to);
     /* Such a key file only names a command that signs with a hardware token. */
     if (key.has_command)
         fc_cli_warn(cli, "%s holds no secret, so it is no backup of the key on the token", to);

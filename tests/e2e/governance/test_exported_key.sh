@@ -1,0 +1,31 @@
+#!/bin/bash
+# A governor's key that `key export` has saved remembers what it signed on the node.
+. "$(dirname "$0")/../lib.sh"
+cd "$SCRATCH" || exit 1
+
+refuses_to_rotate() { # RECORDS REASON
+    expect 5 fc "desk-$1" charter rotate --records "$1" --name Rival -k safe/governor-alice.key \
+        -o rival.fcr >out 2>err
+    grep -q "$2" err || fail "the refusal does not say '$2': $(cat err)"
+}
+
+found one two
+mv alice.key one/keys/governor-alice.key
+fc one records --out old.fcr >/dev/null 2>&1
+fc one revoke "Operator of two" --remove --reason left -k alice -k bruno.key --submit -o removal.fcr >/dev/null
+fc one key export safe --quiet
+refuses_to_rotate old.fcr "which you signed"
+
+fc one records --out fresh.fcr >/dev/null 2>&1
+fc one charter rotate --name Next -k alice -o next.fcr >/dev/null
+fc one key export safe --quiet
+refuses_to_rotate fresh.fcr "already signed another draft"
+
+# Another export keeps what only the copy has signed.
+fc one revoke "Operator of one" --freeze --reason "only-the-copy" -k safe/governor-alice.key -o freeze.fcr >/dev/null 2>&1
+fc one key export safe --quiet
+grep -q only-the-copy safe/governor-alice.key.decisions
+
+# A key file that has been moved away is reported by the name that was typed.
+expect 4 fc one revoke "Operator of one" --freeze --reason test -k alice.key -o none.fcr 2>err
+grep -q ' alice.key: not found' err
