@@ -64,7 +64,7 @@ struct fc_facet_definition {
     X(STATE, "state", "status", "`active`, `deprecated`, `ended`, `revoked` or `contested`",       \
       .number = 5, .form = FC_FACET_AS_FOLDED,                                                     \
       .values = "active, deprecated, ended, revoked, contested")                                   \
-    X(PROVIDER, "provider", "", "the full IRI or name, or words as above",                         \
+    X(PROVIDER, "provider", "", "the full IRI or name, or words of these",                         \
       .number = 6, .form = FC_FACET_AS_FOLDED)                                                     \
     X(PARTICIPANT, "participant", "",                                                              \
       "an ID, a prefix of at least eight digits, or words of the legal name",                      \

@@ -87,7 +87,8 @@ static void numbers_never_change(void **state)
                                         "restricted",   "hosting-only",
                                         "jurisdiction", "jurisdiction-only",
                                         "certified",    "exit",
-                                        "category",     "lifecycle"};
+                                        "category",     "lifecycle",
+                                        "attested",     "provider-attested"};
     (void)state;
     for (size_t number = 0; number < sizeof names / sizeof names[0]; number++)
         assert_string_equal(fc_facet_name(fc_facet_numbered(number)), names[number]);
