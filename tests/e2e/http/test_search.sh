@@ -3,7 +3,7 @@
 . "$(dirname "$0")/../lib.sh"
 
 entry() { # id name keyword description language country
-    printf '{"@context":["https://www.w3.org/ns/credentials/v2"],"id":"https://x.example/%s","type":["VerifiableCredential","gx:ServiceOffering"],"credentialSubject":{"id":"https://x.example/%s#cs","type":"gx:ServiceOffering","gx:name":{"@value":"%s","@language":"%s"},"gx:keyword":["%s"],"gx:description":{"@value":"%s","@language":"%s"},"gx:providedBy":{"id":"https://%s.example/"},"gx:legalAddress":{"gx:countryCode":"%s"},"dcat:theme":"health","gx:labelLevel":"L2"},"validUntil":"2027-06-30T00:00:00Z"}\n' \
+    printf '{"@context":["https://www.w3.org/ns/credentials/v2"],"id":"https://x.example/%s","type":["VerifiableCredential","gx:ServiceOffering"],"credentialSubject":{"id":"https://x.example/%s#cs","type":"gx:ServiceOffering","gx:name":{"@value":"%s","@language":"%s"},"gx:keyword":["%s"],"gx:description":{"@value":"%s","@language":"%s"},"gx:providedBy":{"id":"https://%s.example/"},"gx:legalAddress":{"gx:countryCode":"%s"},"dcat:theme":"health","gx:labelLevel":"L2"},"validUntil":"2047-06-30T00:00:00Z"}\n' \
         "$1" "$1" "$2" "$5" "$3" "$4" "$5" "$1" "$6"
 }
 found solo
@@ -56,8 +56,8 @@ for mode in running stopped; do
     finds "sante" 'Land:Frankreich langue:französisch -objects'
     finds "ovh" provider:https://ovh.example/
     finds "ovh" provider:ovh
-    finds "" valid-until:\>2027-07-01
-    [ "$(fc solo search 'valid-until:2027-01-01..2027-12-31' --limit 0 --json | jq .total)" = 4 ] ||
+    finds "" valid-until:\>2047-07-01
+    [ "$(fc solo search 'valid-until:2047-01-01..2047-12-31' --limit 0 --json | jq .total)" = 4 ] ||
         fail "dates"
     [ "$(fc solo search 'label:L2' theme:health state:active --limit 0 --json | jq .total)" = 4 ] ||
         fail "facets"
