@@ -19,6 +19,7 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "7480"
     spec:
+      automountServiceAccountToken: false # fedcat never calls the Kubernetes API
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true

@@ -5,6 +5,8 @@
 manifest=$(realpath "$(dirname "$0")/../../../node/packaging/container/kubernetes.yaml")
 cd "$SCRATCH" || exit
 
+grep -q '^      automountServiceAccountToken: false' "$manifest" || fail "the pod gets an API token"
+
 # The probe's port is the one that the node listens on, at every address. Here it is on loopback.
 probed=$(sed -n 's/.*httpGet: {path: \(.*\), port: http}/\1/p' "$manifest")
 [ "$probed" = /readyz ] || fail "the probes request $probed"
