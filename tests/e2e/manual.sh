@@ -8,3 +8,32 @@ manual_lines() {
         found { print substr($0, 5) } END { exit !found }' "$MANUAL/$1" ||
         fail "$1 has no lines that begin with $2"
 }
+
+# each_command FUNCTION: calls it for each command in the indented blocks on standard input. Its
+# arguments are the command, and the output that the "# " lines below the command show.
+each_command() {
+    local line typed='' expected=()
+    while IFS= read -r line; do
+        if [[ $line =~ ^\ {4}(fedcat|curl) || $line != "    "* ]]; then
+            [ -z "$typed" ] || "$1" "$typed" "${expected[@]}" </dev/null
+            typed='' expected=()
+        fi
+        case $line in
+        "    # "*) expected+=("${line#    \# }") ;;
+        "    "*) typed+=${typed:+$'\n'}${line#    } ;;
+        esac
+    done
+    [ -z "$typed" ] || "$1" "$typed" "${expected[@]}" </dev/null
+}
+
+# works_as_shown COMMAND LINE...: the command succeeds and prints these lines, in which "..." matches
+# anything
+works_as_shown() {
+    local line
+    echo "$1" >"$SCRATCH/command.log"
+    eval "$1" >"$SCRATCH/output.log" 2>&1 || return 1
+    for line in "${@:2}"; do
+        grep -qx -- "$(sed 's/[][\.*^$]/\\&/g; s/\\\.\\\.\\\./.*/g' <<<"$line")" \
+            "$SCRATCH/output.log" || return 1
+    done
+}
