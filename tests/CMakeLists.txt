@@ -180,6 +180,12 @@ set_tests_properties(robustness_1e6be05_passes PROPERTIES FIXTURES_REQUIRED 1e6b
 
 add_subdirectory(release)
 
+# The manual: its website, and the commands of each role's first page.
+fc_add_test(manual_site COMMAND ${here}/manual/site PACKAGES site)
+fc_add_test(manual_site_in_browser COMMAND ${here}/manual/site --browser
+            PACKAGES site node chromium-headless-shell)
+fc_add_script(manual_first_pages manual/first_pages NEEDS fedcat-sim)
+
 # The project itself: source rules, lint, the demo, build folders and packages.
 fc_add_test(source_check COMMAND ${here}/check-source)
 fc_add_test(runner COMMAND python3 -B ${here}/runner/test_results.py)

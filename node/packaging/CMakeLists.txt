@@ -42,7 +42,8 @@ install(FILES ${made}/fedcat-sim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 C
 # Both packages install into one manual, so that its links work.
 set(manual ${PROJECT_SOURCE_DIR}/docs)
 install(DIRECTORY ${manual}/ DESTINATION share/doc/fedcat COMPONENT node
-        PATTERN simulate EXCLUDE PATTERN images EXCLUDE PATTERN contributing.md EXCLUDE)
+        PATTERN simulate EXCLUDE PATTERN images EXCLUDE PATTERN site EXCLUDE
+        PATTERN contributing.md EXCLUDE)
 install(DIRECTORY ${manual}/simulate DESTINATION share/doc/fedcat COMPONENT sim)
 install(FILES ${made}/contributing.md DESTINATION share/doc/fedcat/develop COMPONENT node)
 # Operators' copies of the alert rules of release 0.3 link to this name.

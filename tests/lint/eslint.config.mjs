@@ -4,7 +4,7 @@ import globals from "globals";
 
 export default [
   js.configs.recommended,
-  { files: ["node/web/**"], languageOptions: { globals: globals.browser } },
+  { files: ["node/web/**", "docs/site/**"], languageOptions: { globals: globals.browser } },
   { files: ["tests/**"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
   { linterOptions: { reportUnusedDisableDirectives: "error" } },
 ];
