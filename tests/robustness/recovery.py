@@ -150,7 +150,7 @@ def replace_machine(federation, step, old=None, backup=None):
     if any(federation.feed(it).revoked for it in participants):
         raise Skip
     prepare_loss(federation, step, old, participants)
-    hasty = step.one_in(4) and not model.private
+    hasty = step.one_in(4) and not model.private and "caught-up-restores" not in federation.without
     safe = [it for it in participants if has_left_its_node(federation, it, old)]
     has_backup = hasty or not step.one_in(4)
     theft = stolen(step, old)  # then a participant's new feed key may be the thief's
