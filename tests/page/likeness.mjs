@@ -27,7 +27,7 @@ export async function likeness() {
       continue;
     }
     await open(`${place}?lang=${language}`);
-    const { values: shown } = await told(page), country = lead.split(", ").at(-1), days = values.filter((it) => /^\d.* 202[57]$/.test(it));
+    const { values: shown } = await told(page), country = lead.split(", ").at(-1), days = values.filter((it) => /^\d.* (2025|2047)$/.test(it));
     ok(country !== "France" && shown.some((it) => it.startsWith(country)), `${country} is not what the page says in ${language}`);
     ok(days.length === 2 && days.every((it) => shown.includes(it)) && !days.join().includes("November"), `${days} is not what the page says in ${language}`);
     ok(!/ago|yesterday/.test(await page.locator(".beside").innerText()), `a time is told in English in ${language}`);
