@@ -208,7 +208,13 @@ def leave(federation, step):
     if not renew_all(federation, step):
         settle(federation, step)
     federation.touched.add(participant)
-    participant.signer.must("leave", "--yes", "--as", participant.key_name, "-o", "removal.fcr")
+    words = "leave", "--yes", "--as", participant.key_name, "-o", "removal.fcr"
+    answer = participant.signer.run(*words)
+    # A write that a crash interrupted may be completed when the key next signs.
+    if "published meanwhile" in answer.text and any(federation.feed(participant).pending.values()):
+        answer = participant.signer.run(*words)
+    if answer.status != 0:
+        raise Violation("6 leave failed", answer.text)
     federation.approve("removal.fcr")
     federation.unconfirmed.add(north)
     federation.feed(participant).revoke("remove")
