@@ -103,9 +103,9 @@ strictly 'one.trig: .*ntriples has no named graphs' one.trig --to ntriples
 # of any length in little memory; blank nodes stay the same from piece to piece
 awk 'BEGIN { for (i = 0; i < 400000; i++)
     printf "_:b%d <https://e/p> \"%d, and some text beside it\" <https://e/g%d> .\n", i % 7, i, i % 3 }' >long.nq
-most=100000 # KiB of addresses, which sanitizers take by the terabyte
+most=24000 # KiB of data, which is less than the file; sanitizers reserve terabytes
 [ -z "${FEDCAT_SANITIZED:-}" ] || most=unlimited
-(ulimit -v $most && convert long.nq --to nquads | sort | cmp - <(sort long.nq)) || fail "a long file"
+(ulimit -d $most && convert long.nq --to nquads) | sort | cmp - <(sort long.nq) || fail "a long file"
 
 # catalogue formats that are not RDF become DCAT, and archives are unpacked
 cat >record.xml <<'END'
