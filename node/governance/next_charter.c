@@ -135,17 +135,48 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
     return err;
 }
 
+static bool has_record(const struct fc_record_file *file, const struct fc_hash *hash)
+{
+    for (size_t i = 0; i < file->count; i++)
+        if (fc_hash_eq(&file->records[i].hash, hash))
+            return true;
+    return false;
+}
+
+/* Adds the drafts of `file` in order, apart from those in `except`, which may be NULL. */
+static enum fc_err add_drafts(const char *path, const struct fc_record_file *file,
+                              const struct fc_record_file *except)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < file->count && err == FC_OK; i++) {
+        struct fc_next_charter draft;
+        if (except && has_record(except, &file->records[i].hash))
+            continue;
+        if (fc_next_charter_read(&file->records[i], fc_buf_span(&file->bytes), &draft))
+            err = fc_drafts_add(path, &draft, false);
+    }
+    return err;
+}
+
 enum fc_err fc_drafts_copy(const struct fc_cli *cli, const char *from, const char *to)
 {
-    struct fc_record_file file;
+    struct fc_record_file original, copy = {0};
     char *source = fc_drafts_path(cli, from), *target = fc_drafts_path(cli, to);
-    enum fc_err err = read_drafts(source, &file);
-    for (size_t i = 0; i < file.count && err == FC_OK; i++) {
-        struct fc_next_charter draft;
-        if (fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &draft))
-            err = fc_drafts_add(target, &draft, false);
-    }
-    fc_record_file_finish(&file);
+    enum fc_err err = read_drafts(source, &original);
+    if (err == FC_OK)
+        err = read_drafts(target, &copy);
+    if (err == FC_OK)
+        err = add_drafts(target, &original, NULL);
+
+    /* A key is bound by its last draft, and adding a draft moves it to the end. Restore the copy's
+     * order, so that a draft which it has abandoned stays abandoned, and put new drafts last. */
+    if (err == FC_OK)
+        err = add_drafts(target, &copy, NULL);
+    if (err == FC_OK)
+        err = add_drafts(target, &original, &copy);
+
+    fc_record_file_finish(&copy);
+    fc_record_file_finish(&original);
     free(target);
     free(source);
     return err;

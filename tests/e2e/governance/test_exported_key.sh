@@ -26,6 +26,13 @@ fc one revoke "Operator of one" --freeze --reason "only-the-copy" -k safe/govern
 fc one key export safe --quiet
 grep -q only-the-copy safe/governor-alice.key.decisions
 
+# Nor does it bring back a draft that the copy has abandoned.
+fc desk charter rotate --records fresh.fcr --name Agreed -k safe/governor-alice.key -o agreed.fcr \
+    --abandon "$(fc one show next.fcr --json | jq -r '.[-1].hash')" >/dev/null 2>&1
+fc one key export safe --quiet
+expect 5 fc laptop charter sign next.fcr --records fresh.fcr -k safe/governor-alice.key -k bruno.key >out 2>err
+grep -q "already signed another draft" err
+
 # A key file that has been moved away is reported by the name that was typed.
 expect 4 fc one revoke "Operator of one" --freeze --reason test -k alice.key -o none.fcr 2>err
 grep -q ' alice.key: not found' err
