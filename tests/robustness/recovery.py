@@ -90,7 +90,7 @@ def recovery_options(node, participants):
 
 def run_recovery(federation, step, node, words, left_out=()):
     """Repeats a command that was cut off, or that stopped because too few nodes answered."""
-    report = ""
+    report, may_have_finished = "", False
     node.kill_after = step.pick(range(1, 40)) ** 2 / 1000 if step.one_in(3) else None
     for attempt in range(4):
         if attempt == 2:
@@ -104,6 +104,10 @@ def run_recovery(federation, step, node, words, left_out=()):
         if answer.status == 3 and disputed:  # the restore itself is finished
             words = ["takeover", *(word for it in disputed for word in ("--recovery", it)),
                      *{"--stolen"}.intersection(words)]
+        # A restore that is killed as it exits has finished, and says what to do instead.
+        if may_have_finished and "leave out the backup" in answer.text:
+            words = ["restore", *words[2:]]
+        may_have_finished = answer.status < 0 and "now publishes from this node" in answer.text
         if "Address already in use" in answer.text:  # the backup's http.listen
             node.configure()
         for charter in federation.pins if "fedcat charter pin" in answer.text else ():
