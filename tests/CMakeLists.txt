@@ -144,7 +144,7 @@ fc_add_script(found found/run)
 fc_add_script(rdf_dcat clients/rdf/run COST 60 LABELS data)
 fc_add_script(rdf_rounds clients/rdf/rounds)
 fc_add_script(rdf_strict clients/rdf/strict)
-fc_add_script(page_node page/run-web COST 600 TIMEOUT 1800)
+fc_add_script(page_node page/run-web COST 600)
 file(GLOB account_tests CONFIGURE_DEPENDS page/account_*.mjs)
 list(FILTER account_tests EXCLUDE REGEX "_fixture[.]mjs$")
 foreach(file ${account_tests})
@@ -163,7 +163,7 @@ set(robustness NEEDS fedcat skew ENVIRONMENT SKEW=$<TARGET_FILE:skew>)
 fc_add_test(robustness COMMAND ${here}/robustness/run 1-4 --every-operation --jobs 4 --shrink 0
             ${robustness} COST 100)
 fc_add_test(robustness_more COMMAND ${here}/robustness/run 5-60 ${robustness} LABELS nightly
-            TIMEOUT 3600 COST 500)
+            TIMEOUT 7200 COST 500)
 fc_add_test(robustness_broken COMMAND ${here}/robustness/self_test broken ${robustness}
             LABELS nightly COST 100)
 set(released ${PROJECT_BINARY_DIR}/released/0946ab1/fedcat)

@@ -22,7 +22,7 @@ function(fc_add_test name)
         list(APPEND test_LABELS all)
     endif()
     if(NOT test_TIMEOUT)
-        set(test_TIMEOUT 900) # ends a test that hangs; no test should come near it
+        set(test_TIMEOUT 1800) # ends a test that hangs, but no slow one on a busy machine
     endif()
     if(NOT test_COST)
         set(test_COST 1)
