@@ -39,15 +39,19 @@ fc solo verify --repair | grep -q sound || fail "a repair of what is sound"
 # The stop has to fall into the check. If a node waited for the end, that would never cut one off.
 stop_cuts_check_off() {
     local check status=0
-    [ -n "${PID[solo]:-}" ] || start solo
+    start solo
     fc solo verify >/dev/null 2>"$SCRATCH/cut" &
     check=$!
-    sleep 0.3
+    # A command that finds the node stopped checks the store itself, so wait for the node's thread.
+    while kill -0 $check 2>/dev/null && ! grep -qsx backup-verify "/proc/${PID[solo]}"/task/*/comm; do
+        sleep 0.01
+    done
     stop solo
     wait $check || status=$?
     [ $status = 0 ] || [ $status = 6 ] || fail "status $status: $(cat "$SCRATCH/cut")"
     [ $status = 6 ]
 }
+stop solo # an idle thread still has its name from the checks above
 eventually 120 stop_cuts_check_off
 grep -q 'the node was shut down before it answered; it has changed nothing' "$SCRATCH/cut" ||
     fail "a check that was cut off says: $(cat "$SCRATCH/cut")"
