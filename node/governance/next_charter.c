@@ -135,27 +135,13 @@ enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
     return err;
 }
 
-static bool has_record(const struct fc_record_file *file, const struct fc_hash *hash)
+/* Whether the file has this draft, with at least as many signatures. */
+static bool has_draft(const struct fc_record_file *file, const struct fc_record *draft)
 {
     for (size_t i = 0; i < file->count; i++)
-        if (fc_hash_eq(&file->records[i].hash, hash))
-            return true;
+        if (fc_hash_eq(&file->records[i].hash, &draft->hash))
+            return file->records[i].signature_count >= draft->signature_count;
     return false;
-}
-
-/* Adds the drafts of `file` in order, apart from those in `except`, which may be NULL. */
-static enum fc_err add_drafts(const char *path, const struct fc_record_file *file,
-                              const struct fc_record_file *except)
-{
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < file->count && err == FC_OK; i++) {
-        struct fc_next_charter draft;
-        if (except && has_record(except, &file->records[i].hash))
-            continue;
-        if (fc_next_charter_read(&file->records[i], fc_buf_span(&file->bytes), &draft))
-            err = fc_drafts_add(path, &draft, false);
-    }
-    return err;
 }
 
 enum fc_err fc_drafts_copy(const struct fc_cli *cli, const char *from, const char *to)
@@ -165,15 +151,15 @@ enum fc_err fc_drafts_copy(const struct fc_cli *cli, const char *from, const cha
     enum fc_err err = read_drafts(source, &original);
     if (err == FC_OK)
         err = read_drafts(target, &copy);
-    if (err == FC_OK)
-        err = add_drafts(target, &original, NULL);
 
-    /* A key is bound by its last draft, and adding a draft moves it to the end. Restore the copy's
-     * order, so that a draft which it has abandoned stays abandoned, and put new drafts last. */
-    if (err == FC_OK)
-        err = add_drafts(target, &copy, NULL);
-    if (err == FC_OK)
-        err = add_drafts(target, &original, &copy);
+    /* A key is bound by its last draft. Adding one again would move it to the end, even if the copy
+     * has abandoned it since. */
+    for (size_t i = 0; i < original.count && err == FC_OK; i++) {
+        struct fc_next_charter draft;
+        if (fc_next_charter_read(&original.records[i], fc_buf_span(&original.bytes), &draft) &&
+            !has_draft(&copy, draft.record))
+            err = fc_drafts_add(target, &draft, false);
+    }
 
     fc_record_file_finish(&copy);
     fc_record_file_finish(&original);
