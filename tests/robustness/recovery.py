@@ -88,6 +88,15 @@ def recovery_options(node, participants):
         "--recovery", it.safe if node.program.knows("key", "export") else it.recovery_key)]
 
 
+def http_port_was_taken(federation, node, answer):
+    """Whether the old machine still listens on the backup's http.listen. Release 0.3 says so only
+    in its log if the node answered on its control socket before it stopped."""
+    text, log = answer.text, node.site.folder / node.home / "catch-up.log"
+    if "start-errors" in federation.without and log.exists():
+        text += log.read_text(errors="replace")
+    return "Address already in use" in text
+
+
 def run_recovery(federation, step, node, words, left_out=()):
     """Repeats a command that was cut off, or that stopped because too few nodes answered."""
     report, may_have_finished = "", False
@@ -108,7 +117,7 @@ def run_recovery(federation, step, node, words, left_out=()):
         if may_have_finished and "leave out the backup" in answer.text:
             words = ["restore", *words[2:]]
         may_have_finished = answer.status < 0 and "now publishes from this node" in answer.text
-        if "Address already in use" in answer.text:  # the backup's http.listen
+        if http_port_was_taken(federation, node, answer):
             node.configure()
         for charter in federation.pins if "fedcat charter pin" in answer.text else ():
             node.run("charter", "pin", charter)
