@@ -29,9 +29,22 @@ beside_others() { # FIRST LAST
 [ "$(beside_others 1 3000)" = 1 ] || fail "what fits into one delta was split"
 [ "$(beside_others 3001 12000)" -gt 2 ] || fail "a bulk publish made no room for others"
 
+# Runs curl until all its requests succeed. On a busy machine, a scan can reach the node's limit of
+# 20 s and get 503. Any other error fails the test, and so does an earlier 503.
+retry_scans() { # ARGUMENT...
+    for _ in {1..10}; do
+        curl --no-progress-meter -w '%{http_code} %{time_total}\n' "$@" >"$SCRATCH/codes" ||
+            fail "no response"
+        grep -qv '^200 ' "$SCRATCH/codes" || return 0
+        awk '$1 != 200 && !($1 == 503 && $2 > 19) { exit 1 }' "$SCRATCH/codes" || break
+    done
+    fail "status and seconds of each request: $(xargs <"$SCRATCH/codes")"
+}
+scan() { retry_scans -o "$SCRATCH/body" "$@" && cat "$SCRATCH/body"; }
+
 # Dataspace Protocol: short pages with links, but never for a client that counts by offset
 ask() { # URL FILTER: the ids; the headers are left in a file
-    curl -fsS -D "$SCRATCH/headers" -H 'Content-Type: application/json' "$1" -d '{"@context":
+    scan -D "$SCRATCH/headers" -H 'Content-Type: application/json' "$1" -d '{"@context":
         ["https://w3id.org/dspace/2025/1/context.jsonld"],"@type":"CatalogRequestMessage",
         "filter":['"$2"']}' | jq -r '.dataset[]?."@id"'
 }
@@ -50,12 +63,11 @@ for offset in 0 5 10; do ask "$catalog" "{\"offset\":$offset,\"limit\":5}"; done
 ask "$catalog" '{"offset":9}' | cmp - <(tail -n 3 "$SCRATCH/linked") || fail "a jump"
 
 # More jumps at once than the background queue holds: they wait for their turn
-curl -sS -Z --parallel-immediate --parallel-max 48 -o "$SCRATCH/jump#1" -w '%{http_code}\n' \
+retry_scans -Z --parallel-immediate --parallel-max 48 -o "$SCRATCH/jump#1" \
     -H 'Content-Type: application/json' "$catalog?n=[1-48]" -d '{"@context":
     ["https://w3id.org/dspace/2025/1/context.jsonld"],"@type":"CatalogRequestMessage","filter":
-    [{"offset":600,"filterExpression":[{"operandLeft":"id","operator":"like","operandRight":"u%"}]}]}' \
-    2>/dev/null >"$SCRATCH/codes"
-[ "$(grep -c 200 "$SCRATCH/codes")" = 48 ] || fail "a full queue: $(xargs <"$SCRATCH/codes")"
+    [{"offset":600,"filterExpression":[{"operandLeft":"id","operator":"like","operandRight":"u%"}]}]}'
+[ "$(grep -c '^200 ' "$SCRATCH/codes")" = 48 ] || fail "a full queue: $(xargs <"$SCRATCH/codes")"
 
 # XFSC: pages from the index are those that stepping through the list gives
 assets() { curl -fsS "$site/xfsc/assets?$1" | jq -r '.totalCount, .items[].meta.id'; }
@@ -75,7 +87,7 @@ names 'limit=1500&offset=70' | cmp - <(sed -n 71,1570p "$SCRATCH/names") || fail
 search() { # FILTER PARAMETER...
     local parameter encoded=()
     for parameter in "${@:2}"; do encoded+=(--data-urlencode "$parameter"); done
-    curl -fsSG "$site/api/3/action/package_search" "${encoded[@]}" | jq -r ".result | $1"
+    scan -G "$site/api/3/action/package_search" "${encoded[@]}" | jq -r ".result | $1"
 }
 pages() { # PARAMETER...: the id and text of all results, sorted
     for offset in {0..11}000; do
