@@ -61,7 +61,7 @@ static void list_nodes(const struct plan *plan)
     }
 }
 
-/* Chooses the new node's operator when no owner has a node, as after an interrupted run. It prefers
+/* Chooses the new node's operator when no owner has a node, as after `node drop`. It prefers
  * an owner that once had a node, as shown by a descriptor. Cut-offs are encoded as descriptors but
  * name no real node, so they do not count. */
 static const struct fc_owner *former_operator(const struct plan *plan)
@@ -81,6 +81,52 @@ static const struct fc_owner *former_operator(const struct plan *plan)
     while (fc_hash_is_zero(&owners->list[first].id))
         first++;
     return &owners->list[first];
+}
+
+/* Whether the descriptor is signed by its participant's current key, and that is provisional. */
+static bool is_provisional(const struct fc_ledger *ledger, const struct fc_held *held)
+{
+    struct fc_participant participant;
+    if (fc_ledger_participant(ledger, &held->descriptor.participant, &participant) != FC_OK)
+        return false;
+    const struct fc_certificate *in_force = &participant.certificate->certificate;
+    return in_force->floor == FC_PROVISIONAL_FLOOR &&
+           fc_record_signed_by(&held->record, &in_force->feed_key);
+}
+
+/* Whether an unfinished restore on another machine has announced a node for one of the owners. */
+static bool has_provisional_node(const struct plan *plan)
+{
+    for (size_t i = 0; i < fc_ledger_node_count(plan->ledger); i++) {
+        struct fc_node node;
+        fc_ledger_node_at(plan->ledger, i, &node);
+        if (node.descriptor && owner_of(plan, &node.key) &&
+            is_provisional(plan->ledger, node.descriptor))
+            return true;
+    }
+    return false;
+}
+
+/* Records are stored one by one, so an interrupted run may have retired the dead node without
+ * announcing a new one. Returns that node's operator, or NULL if there was no such run. If `dead`
+ * is not NULL, only the retirement of that node counts. */
+static const struct fc_owner *interrupted_operator(const struct plan *plan,
+                                                   const struct fc_key *dead)
+{
+    if (has_provisional_node(plan))
+        return NULL;
+    for (size_t i = 0; i < fc_ledger_record_count(plan->ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(plan->ledger, i);
+        if (held->record.type != FC_RECORD_DESCRIPTOR || !held->descriptor.retired)
+            continue;
+        if (dead && !fc_key_eq(&held->descriptor.node_key, dead))
+            continue;
+        const struct fc_owner *owner =
+            fc_owners_find(plan->announcement->owners, &held->descriptor.participant);
+        if (owner && is_provisional(plan->ledger, held))
+            return owner;
+    }
+    return NULL;
 }
 
 /* Decides which node to retire and who operates the new one, and sets `dead`, `retires_dead_node`
@@ -112,6 +158,13 @@ static enum fc_exit find_dead_node(struct plan *plan)
         return FC_EXIT_USAGE;
     }
 
+    if (!announcement->replaces)
+        plan->node_owner = interrupted_operator(plan, NULL);
+    else if (has_named_node)
+        plan->node_owner = interrupted_operator(plan, &plan->dead);
+    if (plan->node_owner)
+        return FC_EXIT_OK;
+
     /* Count the owners' nodes, and take the first as the candidate. */
     for (size_t i = 0; i < fc_ledger_node_count(plan->ledger); i++) {
         fc_ledger_node_at(plan->ledger, i, &node);
@@ -133,6 +186,12 @@ static enum fc_exit find_dead_node(struct plan *plan)
     if (replaces_none || plan->retires_dead_node || (count == 0 && !announcement->replaces))
         return FC_EXIT_OK;
 
+    if (count == 0) {
+        fc_cli_warn(plan->cli, "--replaces: the owners of these recovery keys have no node to "
+                               "replace. Leave out the option, or add the recovery key of that "
+                               "node's operator");
+        return FC_EXIT_USAGE;
+    }
     fc_cli_warn(plan->cli, "which node does this one replace? Add --replaces NODE-KEY with one of "
                            "these, or --replaces none:");
     list_nodes(plan);
