@@ -6,8 +6,9 @@
 cd "$SCRATCH" || exit
 
 found old
+host_tenant old
 to_safe old
-put old first
+put old first --as operator
 dead=$(node_key old)
 fc old backup one-node
 standby=$(fc standby init --json | jq -r .node_key)
@@ -61,3 +62,15 @@ expect 2 repeat --replaces "$dead" 2>said
 grep -q "$(node_key unfinished)" said
 repeat --replaces "$(node_key unfinished)"
 has_nodes
+
+# Later, each new feed key is installed before its certificate is stored. A hosted participant keeps
+# its key's name after an interruption in between, but a key that the operator made is left alone.
+key=$(fc unfinished key new feed tenant.example --json | jq -er .key)
+cp -a unfinished other
+echo "$(node_key unfinished) $key" >unfinished/taken-over
+cp other/keys/feed-tenant.example.key own.key
+for home in unfinished other; do
+    fc $home restore one-node --recovery safe-old --caught-up
+done
+put unfinished hosted --as tenant.example
+cmp own.key other/keys/feed-tenant.example.key

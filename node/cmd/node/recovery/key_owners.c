@@ -140,10 +140,9 @@ static const char *identify_owner(const struct fc_ledger *ledger, struct fc_owne
     return problem;
 }
 
+/* Makes two passes. The first identifies every key, and leaves a zero id for an unusable one. The
+ * second removes keys from the list, and calls identify_owner again only to get the reason. */
 enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
-                                /* Makes two passes. The first identifies every key, and leaves a
-                                 * zero id for an unusable one. The second removes keys from the
-                                 * list, and calls identify_owner again only to get the reason. */
                                 struct fc_owners *owners)
 {
     size_t usable = 0, kept = 0;
@@ -223,13 +222,15 @@ struct naming {
     const struct fc_home *home;
     const struct fc_ledger *ledger;
     struct fc_owners *owners;
+    bool (*is_takeover_key)(void *ctx, const struct fc_key *key);
+    void *ctx;
 };
 
 /* Gives `name` to the owner, if the owner has no key name yet and `name` is available. A name is
  * available if no other owner has taken it, and keys/feed-NAME.key is either absent or one of this
- * owner's keys.
+ * owner's keys, or was left without a certificate by an interrupted takeover.
  *
- * With `may_replace_unused`, that file may also hold a key that belongs to nobody, such as the one
+ * With `may_replace_unused`, that file may hold any key that belongs to nobody, such as the one
  * that `init` creates on a second node. */
 static void try_name(const struct naming *naming, struct fc_owner *owner, const char *name,
                      bool may_replace_unused)
@@ -246,7 +247,8 @@ static void try_name(const struct naming *naming, struct fc_owner *owner, const 
         err == FC_OK ? find_key_holder(naming->ledger, &key.public_key) : NULL;
     const bool is_owners = id && fc_hash_eq(id, &owner->id);
     const bool is_unused = !id && err == FC_OK;
-    if (err == FC_E_MISSING || is_owners || (is_unused && may_replace_unused))
+    const bool is_leftover = is_unused && naming->is_takeover_key(naming->ctx, &key.public_key);
+    if (err == FC_E_MISSING || is_owners || is_leftover || (is_unused && may_replace_unused))
         (void)snprintf(owner->name, sizeof owner->name, "%s", name);
 }
 
@@ -306,9 +308,15 @@ static void try_fallback_names(const struct naming *naming, const struct fc_json
 enum fc_exit fc_owners_choose_key_names(struct fc_cli *cli, const struct fc_ledger *ledger,
                                         const struct fc_hash *operator_id,
                                         const struct fc_json_value *inventory,
-                                        struct fc_owners *owners)
+                                        bool (*is_takeover_key)(void *ctx,
+                                                                const struct fc_key *key),
+                                        void *ctx, struct fc_owners *owners)
 {
-    const struct naming naming = {.home = &cli->home, .ledger = ledger, .owners = owners};
+    const struct naming naming = {.home = &cli->home,
+                                  .ledger = ledger,
+                                  .owners = owners,
+                                  .is_takeover_key = is_takeover_key,
+                                  .ctx = ctx};
     struct fc_config *config = NULL;
     struct fc_error error = {0};
     enum fc_err err = fc_config_load(&cli->home, &config, &error);

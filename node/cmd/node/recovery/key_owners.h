@@ -52,11 +52,14 @@ void fc_owners_leave_out(const struct fc_cli *cli, struct fc_owners *owners,
 
 /* Chooses the name of each owner's new feed key, preferring the name that the old key had.
  * `operator_id` is the participant that runs this node. `inventory` is the backup's node.json,
- * which lists the old names, or NULL. */
+ * which lists the old names, or NULL.
+ * `is_takeover_key` says whether a takeover on this node has created a key. */
 enum fc_exit fc_owners_choose_key_names(struct fc_cli *cli, const struct fc_ledger *ledger,
                                         const struct fc_hash *operator_id,
                                         const struct fc_json_value *inventory,
-                                        struct fc_owners *owners);
+                                        bool (*is_takeover_key)(void *ctx,
+                                                                const struct fc_key *key),
+                                        void *ctx, struct fc_owners *owners);
 
 /* Returns the owner with this id, or NULL. */
 static inline const struct fc_owner *fc_owners_find(const struct fc_owners *owners,

@@ -214,6 +214,11 @@ static bool may_have_moved(void *ctx, const struct fc_owner *owner)
            !fc_json_get(feed_keys, fc_hex_of(&certificate->feed_key));
 }
 
+static bool is_takeover_key(void *ctx, const struct fc_key *key)
+{
+    return was_created_here(ctx, key);
+}
+
 /* Connects to the node, loads the ledger, decides which owners are taken over, and names their new
  * keys. */
 static enum fc_exit open_session(struct session *session)
@@ -256,7 +261,7 @@ static enum fc_exit open_session(struct session *session)
                         "its participant has a feed key that the old node did not have at the time "
                         "of the backup, so it may publish from another node now");
     return fc_owners_choose_key_names(cli, session->ledger, &self.participant, takeover->inventory,
-                                      takeover->owners);
+                                      is_takeover_key, session, takeover->owners);
 }
 
 /* Whether the owner's current feed key was created by a takeover on this node. */
