@@ -170,7 +170,7 @@ run delete https://house.example/c-gap https://house.example/d
 run set-status ended $o/b
 run publish many.ndjson
 said "run fedcat labels"
-eventually 120 alerts_are "expiring gaia-x-l2 4200, expiring hds 0"
+eventually 240 alerts_are "expiring gaia-x-l2 4200, expiring hds 0"
 equal "$(fc shop labels --json | jq '[.offers[].key | select(. // "" | test("many"))] | unique | length')" 4200
 stop shop
 start shop

@@ -98,7 +98,18 @@ END
         --header 'Content-Type: application/json' "$(url solo)/dsp/2025-1/catalog/request${2:-}"
 }
 ids() {
-    jq -r '.dataset[]["@id"]' page
+    jq -r '.dataset[]?["@id"]' page
+}
+# A page ends early at the node's time limit, so the number of pages depends on the machine.
+remaining_ids() { # VALUES QUERY
+    local query=$2
+    for _ in {1..20}; do
+        ask "$1" "$query"
+        ids
+        query=$(sed -n 's/.*\(?continuationToken=[^>]*\)>; rel="next".*/\1/p' head)
+        [ -n "$query" ] || return 0
+    done
+    fail "the pages do not end"
 }
 ask 1001
 grep -q 'at most 1000 values' page || fail "$(cat page)"
@@ -107,12 +118,10 @@ grep -q 'beyond the limit of 256' page || fail "distributions are left out witho
 ids >first
 next=$(grep -io '?continuationToken=[^>]*' head)
 [ "${#next}" -lt 300 ] || fail "the link carries the filter"
-ask 0 "$next"
-ids >second
-[ "$(sort -u first second | grep -c '[1-4]$')" = 4 ] || fail "pages: $(cat first second)"
+remaining_ids 0 "$next" >second
+[ "$(sort first second | grep -o '.$' | xargs)" = "1 2 3 4" ] || fail "pages: $(cat first second)"
 stop solo
 start solo
 ask 0 "$next"
 grep -q 'Send the same filter' page || fail "$(cat page)"
-ask 1000 "$next"
-ids | cmp - second || fail "the second page after a restart"
+remaining_ids 1000 "$next" | cmp - second || fail "the later pages after a restart"
