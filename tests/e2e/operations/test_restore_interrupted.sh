@@ -74,3 +74,14 @@ for home in unfinished other; do
 done
 put unfinished hosted --as tenant.example
 cmp own.key other/keys/feed-tenant.example.key
+
+# `recover` stores the certificate first, so an interruption leaves the key's temporary name.
+recover=(fc unfinished recover Tenant --recovery safe-old/recovery-tenant.example.key)
+"${recover[@]}"
+path=unfinished/keys/feed-tenant.example
+for part in '' .count0; do
+    mv "$path.key$part" "$path-next-3.key$part"
+    mv "$path.key.retired-2$part" "$path.key$part"
+done
+"${recover[@]}"
+put unfinished recovered --as tenant.example

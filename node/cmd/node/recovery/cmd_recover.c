@@ -131,6 +131,23 @@ static char *former_name_of(const struct fc_cli *cli, const struct fc_key *key)
     return name;
 }
 
+/* An interrupted run may have certified its key without giving it its final name. */
+static enum fc_exit install_interrupted_key(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                            const struct fc_hash *id)
+{
+    struct fc_participant owner;
+    enum fc_err err = fc_ledger_participant(ledger, id, &owner);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot find the participant");
+    const struct fc_certificate *current = &owner.certificate->certificate;
+    char *name = name_of(cli, &current->feed_key);
+    enum fc_exit status = FC_EXIT_OK;
+    if (name)
+        status = fc_recovery_key_resume(cli, name, current->incarnation);
+    free(name);
+    return status;
+}
+
 static enum fc_exit choose_name(struct fc_cli *cli, struct input *input,
                                 const struct fc_key *replaced, char **owned)
 {
@@ -512,6 +529,8 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
         fc_cli_warn(cli, "%s is not the recovery key in the certificate", input->recovery);
         status = FC_EXIT_REFUSED;
     }
+    if (status == FC_EXIT_OK)
+        status = install_interrupted_key(cli, ledger, id);
     if (status == FC_EXIT_OK) {
         const struct fc_key replaced = replaced_key(cli, ledger, &next);
         status = choose_name(cli, input, &replaced, &name);

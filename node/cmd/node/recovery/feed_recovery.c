@@ -10,6 +10,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "node/cmd/node/setup/new_node.h"
@@ -18,6 +19,9 @@
 #include "store/core/ledger/numbers.h"
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 */
+
+/* How much of a key's name its temporary name keeps. */
+enum { NAME_PREFIX_BYTES = 40 };
 
 /* A feed key consists of the key file and the two files of its signing counter. */
 static const char *const key_file_suffixes[] = {"", ".count0", ".count1"};
@@ -134,7 +138,8 @@ enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *c
 static void temporary_key_name(const char *name, uint16_t incarnation,
                                char out[FC_HOME_NAME_BYTES_MAX])
 {
-    (void)snprintf(out, FC_HOME_NAME_BYTES_MAX, "%.40s-next-%u", name, incarnation);
+    (void)snprintf(out, FC_HOME_NAME_BYTES_MAX, "%.*s-next-%u", NAME_PREFIX_BYTES, name,
+                   incarnation);
 }
 
 /* Deletes a key file without its signing counter, or a counter without its key, as an interruption
@@ -213,4 +218,19 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
     free(path);
     free(retired);
     return status;
+}
+
+enum fc_exit fc_recovery_key_resume(struct fc_cli *cli, const char *current_name,
+                                    uint16_t incarnation)
+{
+    char suffix[FC_HOME_NAME_BYTES_MAX], name[NAME_PREFIX_BYTES];
+    temporary_key_name("", incarnation, suffix);
+    const char *end = strstr(current_name, suffix);
+    if (!end || strcmp(end, suffix) != 0)
+        return FC_EXIT_OK;
+    /* A name that may have been shortened could be another participant's. */
+    if (end - current_name >= NAME_PREFIX_BYTES)
+        return FC_EXIT_OK;
+    (void)snprintf(name, sizeof name, "%.*s", (int)(end - current_name), current_name);
+    return fc_recovery_key_install(cli, name, incarnation);
 }

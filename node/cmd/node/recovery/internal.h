@@ -68,6 +68,10 @@ enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16
  * gets the suffix ".retired-N". Does nothing if the new key has been renamed already. */
 enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation);
 
+/* Installs the certified key of `incarnation` if `current_name` is still its temporary name. */
+enum fc_exit fc_recovery_key_resume(struct fc_cli *cli, const char *current_name,
+                                    uint16_t incarnation);
+
 /* -- backup_inventory.c ------------------------------------------------------------------------ */
 
 /* Writes the inventory and the sources into the backup directory. */
