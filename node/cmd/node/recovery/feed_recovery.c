@@ -8,23 +8,10 @@
  * with which a restore announces a new node (replacement_node.c). */
 #include "node/cmd/node/recovery/internal.h"
 
-#include <errno.h>
-#include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
-
-#include "node/cmd/node/setup/new_node.h"
-#include "node/state/home/counter.h"
 #include "store/core/ledger/feed_restart.h"
 #include "store/core/ledger/numbers.h"
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 */
-
-/* How much of a key's name its temporary name keeps. */
-enum { NAME_PREFIX_BYTES = 40 };
-
-/* A feed key consists of the key file and the two files of its signing counter. */
-static const char *const key_file_suffixes[] = {"", ".count0", ".count1"};
 
 /* Returns the certificate that the next recovery should extend. That is the newest valid
  * certificate that the governors have issued to this participant with the same recovery key, if it
@@ -133,104 +120,4 @@ enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *c
     if (err == FC_OK)
         return FC_EXIT_OK;
     return fc_cli_fail(cli, err, "cannot create the recovery certificate");
-}
-
-static void temporary_key_name(const char *name, uint16_t incarnation,
-                               char out[FC_HOME_NAME_BYTES_MAX])
-{
-    (void)snprintf(out, FC_HOME_NAME_BYTES_MAX, "%.*s-next-%u", NAME_PREFIX_BYTES, name,
-                   incarnation);
-}
-
-/* Deletes a key file without its signing counter, or a counter without its key, as an interruption
- * may leave them. Neither can ever sign. */
-static enum fc_err discard_incomplete(const char *path)
-{
-    struct fc_keyfile key;
-    struct fc_counter *counter = NULL;
-    enum fc_err err = fc_keyfile_read(path, &key);
-    if (err == FC_OK)
-        err = fc_counter_open(path, &key.public_key, &counter);
-    fc_counter_close(counter);
-    if (err != FC_E_MISSING && err != FC_E_COUNTER)
-        return err;
-
-    for (size_t i = 0; i < sizeof key_file_suffixes / sizeof key_file_suffixes[0]; i++) {
-        char *part = NULL;
-        if (asprintf(&part, "%s%s", path, key_file_suffixes[i]) < 0)
-            return FC_E_NOMEM;
-        bool removed = unlink(part) == 0 || errno == ENOENT;
-        free(part);
-        if (!removed)
-            return FC_E_IO;
-    }
-    return FC_OK;
-}
-
-enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16_t incarnation,
-                                    bool sealed, struct fc_key *key)
-{
-    char temporary_name[FC_HOME_NAME_BYTES_MAX];
-    temporary_key_name(name, incarnation, temporary_name);
-    char *path = NULL;
-    enum fc_err err = fc_home_create(&cli->home);
-    if (err == FC_OK)
-        err = fc_home_key_path(&cli->home, "feed", temporary_name, &path);
-    if (err == FC_OK)
-        err = discard_incomplete(path);
-    free(path);
-    return err == FC_OK ? fc_new_node_ensure_key(cli, FC_KEY_FEED, temporary_name, sealed, key)
-                        : fc_cli_fail(cli, err, "feed key %s", temporary_name);
-}
-
-/* The old key is renamed together with its counter, because it must never sign for this feed
- * again. */
-enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation)
-{
-    char temporary_name[FC_HOME_NAME_BYTES_MAX];
-    char *new_path = NULL, *path = NULL, *retired = NULL;
-    temporary_key_name(name, incarnation, temporary_name);
-    enum fc_err err = fc_home_key_path(&cli->home, "feed", temporary_name, &new_path);
-    if (err == FC_OK && access(new_path, F_OK) != 0) {
-        free(new_path);
-        return FC_EXIT_OK;
-    }
-
-    if (err == FC_OK)
-        err = fc_home_key_path(&cli->home, "feed", name, &path);
-    if (err == FC_OK && asprintf(&retired, "%s.retired-%u", path, incarnation - 1u) < 0) {
-        retired = NULL;
-        err = FC_E_NOMEM;
-    }
-    if (err == FC_OK)
-        err = fc_counter_rename_key(path, retired);
-    if (err == FC_OK)
-        err = fc_counter_rename_key(new_path, path);
-
-    enum fc_exit status = FC_EXIT_OK;
-    if (err != FC_OK)
-        status = fc_cli_fail(cli, err, "%s", path ? path : name);
-    else if (access(retired, F_OK) == 0)
-        fc_cli_note(cli, "new feed key in %s, the old one in %s", path, retired);
-    else
-        fc_cli_note(cli, "new feed key in %s", path);
-    free(new_path);
-    free(path);
-    free(retired);
-    return status;
-}
-
-enum fc_exit fc_recovery_key_resume(struct fc_cli *cli, const char *current_name,
-                                    uint16_t incarnation)
-{
-    char suffix[FC_HOME_NAME_BYTES_MAX], name[NAME_PREFIX_BYTES];
-    temporary_key_name("", incarnation, suffix);
-    const char *end = strstr(current_name, suffix);
-    if (!end || strcmp(end, suffix) != 0)
-        return FC_EXIT_OK;
-    /* A name that may have been shortened could be another participant's. */
-    if (end - current_name >= NAME_PREFIX_BYTES)
-        return FC_EXIT_OK;
-    (void)snprintf(name, sizeof name, "%.*s", (int)(end - current_name), current_name);
-    return fc_recovery_key_install(cli, name, incarnation);
 }

@@ -58,6 +58,8 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
 enum fc_exit fc_recovery_sign(struct fc_cli *cli, const struct fc_certificate *certificate,
                               const struct fc_keyfile *recovery, struct fc_buf *record);
 
+/* -- new_feed_key.c ---------------------------------------------------------------------------- */
+
 /* Creates the feed key for an incarnation under a temporary name in keys/, or finds the one that an
  * interrupted attempt created. Sets `*key` to its public key. A `sealed` key is protected by a
  * passphrase. */
