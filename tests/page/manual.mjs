@@ -42,7 +42,30 @@ try {
     ["Home", "Manual", "Simulator", "Protocol", "Development"]);
 
   const box = page.locator(".md-search__input");
+  const search = async (query, target) => {
+    await box.fill("");
+    await box.press("End");
+    await page.getByText("Type to start searching").waitFor();
+    await box.fill(query);
+    await box.press("End"); // the theme searches when a key is released
+    await page.locator(`.md-search-result a[href*="${target}"]`).first().waitFor();
+  };
   await box.click();
+
+  // Everyday words lead to the task's page, ahead of any notes in the source folders.
+  for (const [query, target] of [
+    ["admit member", "start/governor.html"],
+    ["publish offer", "start/provider.html"],
+    ["update offer", "start/provider.html"],
+    ["packet loss", "simulate/scenarios.html"],
+  ]) {
+    await search(query, ".html");
+    const best = await page.locator(".md-search-result__item > a:first-child")
+      .evaluateAll((links) => links.slice(0, 3).map((link) => link.pathname).join(" "));
+    const ahead = best.split(target)[0];
+    assert.ok(best.includes(target) && !ahead.includes("/source/"), `"${query}" finds ${best}`);
+  }
+
   for (const [query, target] of [
     ["backup_within", "reference/commands-and-settings.html"],
     ["--max-delete", "publish/import-export.html"],
@@ -51,12 +74,7 @@ try {
     ["dead machine", "operate/recovery.html"],
     ["FedcatBackupOld", "#fedcatbackupold"],
   ]) {
-    await box.fill("");
-    await box.press("End");
-    await page.getByText("Type to start searching").waitFor();
-    await box.fill(query);
-    await box.press("End"); // the theme searches when a key is released
-    await page.locator(`.md-search-result a[href*="${target}"]`).first().waitFor();
+    await search(query, target);
   }
   await page.locator('.md-search-result a[href$="#fedcatbackupold"]').click();
   await page.locator("#fedcatbackupold:target").waitFor();
