@@ -3,13 +3,18 @@
 # governor in the middle of other decisions, restore a machine, erase, leave.
 #
 # Each organisation has its own home, and its own safe for sealed keys and their passphrase. The
-# nodes old1 to old4 run the releases RELEASED and RELEASED_2 to RELEASED_4. Where one is not set,
-# its node runs RELEASED, or else today's program.
+# nodes old1, old2 and so on run the releases RELEASED, RELEASED_2 and so on. There are at least two:
+# if a variable is not set, its node runs RELEASED, or else today's program.
 . "$(dirname "$0")/../lib.sh"
 here=$(cd "$(dirname "$0")/.." && pwd)
-other=${RELEASED:-$FEDCAT}
-PROGRAM=([old1]=$other [old2]=${RELEASED_2:-$other} [old3]=${RELEASED_3:-$other}
-    [old4]=${RELEASED_4:-$other})
+old=(old1)
+PROGRAM["old1"]=${RELEASED:-$FEDCAT}
+for ((number = 2; ; number++)); do
+    variable=RELEASED_$number
+    [[ $number = 2 || -n ${!variable:-} ]] || break
+    old+=("old$number")
+    PROGRAM["old$number"]=${!variable:-${PROGRAM[old1]}}
+done
 for program in "${PROGRAM[@]}"; do
     [ -x "$program" ] || skip "there is no $program; tests/release/build makes it"
 done
@@ -100,7 +105,7 @@ everywhere() { # CHECK ARGUMENT...
 is_before_0_4() { RELEASED=${PROGRAM[$1]:-} released_before 0.4; } # NODE
 has_members() { # NODE NAMES: exactly these are in good standing, each once
     fc "$1" participants --json |
-        jq -es --arg names "$2" 'map(select(.revoked | not).name) | sort | join(" ") == $names'
+        jq -es --arg names "$2" 'map(select(.revoked | not).name) | sort == ($names | split(" ") | sort)'
 }
 has_charter() { fc "$1" status --json | jq -e ".charter_version == $2"; }
 entry() { curl -s -G "$(page "$1")/v1/entries" --data-urlencode "key=$o/$2" "${@:3}"; }
@@ -159,25 +164,25 @@ step "admit"
 join shop alice
 join fraud alice
 quietly fc alice bootstrap -o bootstrap.json
-for node in old1 old2 old3 old4; do # step by step, which every release can do
-    quietly fc $node init --listen "tcp://127.0.0.1:*"
-    quietly fc $node join bootstrap.json
+for node in "${old[@]}"; do # step by step, which every release can do
+    quietly fc "$node" init --listen "tcp://127.0.0.1:*"
+    quietly fc "$node" join bootstrap.json
     # shellcheck disable=SC2046 # a list of options
-    quietly fc $node apply $(details $node) -o $node.fcr
-    quietly curl -fsS --data-binary @$node.fcr "$(page alice)/v1/applications"
+    quietly fc "$node" apply $(details "$node") -o "$node.fcr"
+    quietly curl -fsS --data-binary "@$node.fcr" "$(page alice)/v1/applications"
 done
-for node in shop fraud old1 old2 old3 old4; do eventually 60 offered bruno $node.example 0; done
+for node in shop fraud "${old[@]}"; do eventually 60 offered bruno "$node.example" 0; done
 quietly governor bruno review --yes
-for node in shop fraud old1 old2 old3 old4; do eventually 60 offered carla $node.example 1; done
+for node in shop fraud "${old[@]}"; do eventually 60 offered carla "$node.example" 1; done
 quietly governor carla review --yes
-members="alice bruno carla fraud old1 old2 old3 old4 shop"
+members="alice bruno carla fraud ${old[*]} shop"
 everywhere has_members "$members"
-for node in shop fraud old1 old2 old3 old4; do start $node; done
+for node in shop fraud "${old[@]}"; do start "$node"; done
 everywhere has_members "$members"
-for node in shop fraud old1 old2 old3 old4; do publish $node $node; done
+for node in shop fraud "${old[@]}"; do publish "$node" "$node"; done
 publish shop libel Libelmann
 publish carla person Privatmann
-agree "$members" 11
+agree "$members" $((7 + ${#old[@]}))
 everywhere serves libel Libelmann
 quietly fc carla backup backup
 
@@ -188,7 +193,7 @@ decide carla bruno shop.example
 is_renewed() { [ "$(member "$1" shop .participant,.g | xargs)" = "$shop_id 2" ]; } # its generation
 everywhere is_renewed
 publish shop shop "after the renewal"
-agree "$members" 11
+agree "$members" $((7 + ${#old[@]}))
 
 step "lose the founder, with an application that was sent only to her"
 join late alice
@@ -197,10 +202,10 @@ lose alice
 rm -r safe/alice
 decide bruno carla late.example
 start late
-members="alice bruno carla fraud late old1 old2 old3 old4 shop"
+members="alice bruno carla fraud late ${old[*]} shop"
 everywhere has_members "$members"
 publish late late
-agree "$members" 12
+agree "$members" $((8 + ${#old[@]}))
 everywhere serves alice
 
 step "replace her, while an admission, a removal and a block are decided"
@@ -215,7 +220,7 @@ propose carla revoke fraud --remove --reason "false offers"
 sign bruno "false offers" 1
 propose bruno takedown shop $o/libel --reason "court order"
 sign carla "court order" 1
-members="alice bruno carla dora late old1 old2 old3 old4 shop"
+members="alice bruno carla dora late ${old[*]} shop"
 eventually 60 has_members bruno "$members"
 eventually 60 has_members carla "$members"
 eventually 60 blocks bruno libel
@@ -233,7 +238,7 @@ forward bruno carla dora
 forward carla bruno dora
 forward dora bruno carla
 publish dora dora
-agree "$members" 12
+agree "$members" $((8 + ${#old[@]}))
 everywhere lacks fraud
 everywhere blocks libel
 everywhere withholds libel
@@ -244,7 +249,7 @@ said "court order"
 eventually 60 same_digest "${!PID[@]}"
 decide dora carla "court order"
 everywhere withholds libel
-agree "$members" 12
+agree "$members" $((8 + ${#old[@]}))
 
 step "restore a governor's machine from a backup older than all that"
 publish carla recent
@@ -259,8 +264,8 @@ start carla
 forward carla bruno dora # the backup's configuration still names the founder
 publish carla restored
 sign carla dissolved 1 # it died with the machine, and is forwarded again
-members="bruno carla dora late old1 old2 old3 old4 shop"
-agree "$members" 12
+members="bruno carla dora late ${old[*]} shop"
+agree "$members" $((8 + ${#old[@]}))
 for name in recent restored; do everywhere serves $name; done
 for name in person fraud alice; do everywhere lacks $name; done
 everywhere has_charter 2
@@ -278,7 +283,7 @@ for node in "${!PID[@]}"; do
 done
 publish shop shop "after the erasure"
 everywhere serves shop "after the erasure"
-agree "$members" 12
+agree "$members" $((8 + ${#old[@]}))
 
 step "leave"
 quietly fc shop leave --yes --reason "closing down"
@@ -286,9 +291,9 @@ stop shop
 everywhere lacks shop
 quietly governor dora review shop/removal-*.fcr --yes
 sign carla "closing down" 1
-for node in old1 old2 old3 old4; do publish $node $node "the last word"; done
-agree "bruno carla dora late old1 old2 old3 old4" 10
-for name in old1 old2 old3 old4; do everywhere serves $name "the last word"; done
+for node in "${old[@]}"; do publish "$node" "$node" "the last word"; done
+agree "bruno carla dora late ${old[*]}" $((6 + ${#old[@]}))
+for name in "${old[@]}"; do everywhere serves "$name" "the last word"; done
 
 for node in "${!PID[@]}"; do
     stop "$node"
