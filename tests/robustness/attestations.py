@@ -82,7 +82,7 @@ def revoke_label(federation, step):
 def delete_status_list(federation, step):
     outcomes = {pick_writer(federation, step, {it.name}).run("delete", LIST).outcome
                 for it in federation.providers()
-                if not it.signer.paused and it.signer.is_under_test()}
+                if not it.signer.paused and it.signer.is_at_least(0, 5)}
     return "done" if "done" in outcomes else "refused"
 
 
@@ -102,7 +102,7 @@ def import_register(federation, step):
 
 def change_issuers(federation, step):
     if not federation.program.knows("rules", "issuer") or not governing(
-            federation, step).is_under_test():
+            federation, step).is_at_least(0, 5):
         raise Skip
     key = federation.site.write("house.jwk", json.dumps(HOUSE.jwk))
     house = (HOUSE.did, "--name", "House", "--scheme", "gaia-x", "--keys", key)

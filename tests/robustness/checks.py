@@ -196,7 +196,7 @@ def check_convergence(federation):
         for what in (it for it in wanted if found[it] != wanted[it]):
             raise Violation(f"5 no agreement on {what}", f"{node} has {found[what]}, "
                             f"and the model {wanted[what]}")
-        if listed & federation.intruders and node.is_under_test():
+        if listed & federation.intruders and node.is_at_least(0, 5):
             raise Violation("4 replaced key added a node", f"{node} lists it")
     if len(set(digests.values())) > 1:
         raise Violation("5 no convergence", "\n".join(
@@ -234,7 +234,7 @@ def check_answers(federation, thoroughly):
         for reader in filter(None, readers_at(federation, node)):
             if federation.feed(reader).expired_at and node.is_under_test():  # it has no tokens
                 seen |= check_list(federation, node, LIST, reader)
-        if node.is_under_test() and node in thoroughly:
+        if node.is_at_least(0, 5) and node in thoroughly:
             check_attested(federation, node)
         if node.is_under_test() and "parts" not in federation.without:
             check_large_datasets(federation, node, [it for it in federation.providers()

@@ -29,6 +29,12 @@ class Program(NamedTuple):
         return word in subprocess.run([self.path, command, "--help"], capture_output=True,
                                       text=True).stdout
 
+    @functools.cache
+    def version(self):
+        """As a tuple of numbers."""
+        printed = subprocess.check_output([self.path, "--version"], text=True)
+        return tuple(int(part) for part in printed.split()[1].split("."))
+
 
 class Backup(NamedTuple):
     folder: str
@@ -114,8 +120,12 @@ class Node(Machine):
         self.restored_at = -2
 
     def is_under_test(self):
-        """An earlier release has known faults, so it gets fewer operations and checks."""
+        """A released node gets fewer operations and checks."""
         return self.program is self.federation.program
+
+    def is_at_least(self, *version):
+        """Whether it runs the program under test, or a release of this version or later."""
+        return self.is_under_test() or self.program.version() >= version
 
     def keys_of(self, participant):
         return {key for key in self.reading_keys if key.participant == participant}

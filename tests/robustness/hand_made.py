@@ -72,10 +72,10 @@ def next_certificate(federation, participant, charter):
 
 
 def in_good_standing(federation, participants):
-    """Those that are not revoked or expired, and that run no earlier release."""
+    """Those that are not revoked or expired, and that run no release before 0.5."""
     return [it for it in participants if it.signer and not federation.feed(it).revoked
             and not federation.feed(it).expired_at and all(
-                node.is_under_test() for node in federation.nodes
+                node.is_at_least(0, 5) for node in federation.nodes
                 if node is it.signer or node.operator == it.name)]
 
 
@@ -161,8 +161,8 @@ def sign_highest_incarnation(federation, step):
 
 def sign_late_private_on(federation, step):
     """With the highest serial. New nodes would obey it, so the governors answer with "off"."""
-    if federation.model.private or not all(it.is_under_test() for it in federation.nodes):
-        raise Skip  # an earlier release would stay private for good
+    if federation.model.private or not all(it.is_at_least(0, 5) for it in federation.nodes):
+        raise Skip  # a release before 0.5 would stay private for good
     keys, charter = retired_keys(federation, step)
     pin_everywhere(federation, step)
     record = rule(bytes.fromhex(federation.id), charter.hash(), "private", "on", LAST_NUMBER)

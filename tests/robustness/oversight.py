@@ -4,8 +4,8 @@ from machines import Violation
 
 
 def tested(federation):
-    """Earlier releases show no marks or warnings, and store what this one refuses."""
-    return [it for it in federation.members() if it.is_under_test()]
+    """Releases before 0.5 show no marks or warnings, and store what this one refuses."""
+    return [it for it in federation.members() if it.is_at_least(0, 5)]
 
 
 def fetch_record(node, record):

@@ -29,7 +29,7 @@ class Writer:
         node = participant.signer
         if may_be_replaced and participant.former_signers and step.one_in(3):
             node = step.pick(it for it in participant.former_signers if not it.paused)
-        if not node.is_under_test() and not any_release:
+        if not node.is_at_least(0, 5) and not any_release:
             raise Skip
         federation.touched.add(participant)
         federation.hand_over_kill(node)
@@ -72,7 +72,7 @@ class Writer:
     def is_unhindered(self):
         """Whether the manual gives the node no reason to refuse the participant's writes."""
         federation, node = self.federation, self.node
-        return node is self.participant.signer and node.is_under_test() and not (
+        return node is self.participant.signer and node.is_at_least(0, 5) and not (
             self.may_be_killed or self.may_lack_rights or node.full or self.feed.revoked
             or node.restored_at >= federation.model.settled_at or federation.expelled_at(node)
             or self.participant in federation.stranded or federation.model.disputed)
