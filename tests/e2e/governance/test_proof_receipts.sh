@@ -1,6 +1,6 @@
 #!/bin/bash
 # Proofs with other members' receipts, and against today's governance. With RELEASED, that release
-# must accept the new proofs, and its node is asked for a receipt too.
+# must accept the new proofs. From 0.5 on, its node also gives receipts and collects them.
 # shellcheck disable=SC2154 # governance.sh sets them
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -55,10 +55,17 @@ said "cannot be reached"
 passes some.proof --witness "$witness"
 expect 1 prove -o none.proof --ask "$(page shop)"
 [ ! -e none.proof ] || fail "a proof without the receipts was written"
-if [ -n "${RELEASED:-}" ]; then
+if released_before 0.5; then
     fc old check-proof seen.proof --federation "$federation" >/dev/null
     expect 1 prove -o none.proof --ask "$(page old)"
     said "earlier release"
+elif [ -n "${RELEASED:-}" ]; then
+    fc old check-proof seen.proof --federation "$federation" --witness "$witness" >/dev/null
+    eventually 60 answers 200 old /v1/participants
+    prove -o from-old.proof --ask "$(page old)"
+    passes from-old.proof --witness "$(member hub old .participant)"
+    fc old prove "$key" --ask "$(page witness)" -o by-old.proof --quiet
+    passes by-old.proof --witness "$witness"
 fi
 
 # -- a member's forgery

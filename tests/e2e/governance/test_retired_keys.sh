@@ -57,7 +57,10 @@ for node in hub shop; do
     eventually 60 warns $node privacy_rule
     answers 200 $node /v1/search || fail "a retired key closed $node"
 done
-if [ -n "${RELEASED:-}" ] && ! released_before 0.3; then
+if ! released_before 0.5; then
+    eventually 60 warns old privacy_rule
+    answers 200 old /v1/search || fail "a retired key closed old"
+elif ! released_before 0.3; then
     eventually 60 answers 401 old /v1/search
 fi
 decide rules private on

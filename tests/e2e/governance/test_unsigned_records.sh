@@ -1,6 +1,7 @@
 #!/bin/bash
 # A stranger cannot store text on a node, as a carry list or as signatures on others' records. With
-# RELEASED, a released neighbour does store it; that holds up nobody, and an upgrade removes it.
+# RELEASED, a neighbour runs that release. Before 0.5 it does store the text; that holds up nobody,
+# and an upgrade removes it.
 # shellcheck disable=SC2154 # governance.sh sets the keys and hashes
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"
@@ -49,8 +50,10 @@ post hub first.fcr
 post hub second.fcr
 eventually 60 follows shop "$(hash_in second.fcr)"
 
-if [ -n "${RELEASED:-}" ]; then
+if released_before 0.5; then
     ! is_clean old || fail "the release was expected to store the text"
+fi
+if [ -n "${RELEASED:-}" ]; then
     stop old
     unset 'PROGRAM[old]'
     start old
