@@ -141,6 +141,28 @@ POST /v1/account/review/participants/PARTICIPANT/entries/ENTRY/lift {"reason": "
 $ review
 $ grant list
 $ blocks
+""", (0, 5): """
+/v1/search?attested=gaia-x&facets=all&rows=true
+/v1/search?q=attested:secnumcloud
+/v1/search?provider-attested=iso-27001
+/v1/search?category=object-storage&hosting-only=EU&jurisdiction-only=EU&certified=gaia-x-l2
+/v1/search?q=Riverton&supporting=true
+/v1/search?attested=none
+/v1/participants/PARTICIPANT/entries/LABELLED/meta
+/v1/participants/TENANT/receipt?head=HEAD
+/v1/participants/TENANT/receipt?head=NONE
+/v1/participants/TENANT/receipt
+/v1/participants/PARTICIPANT/entries/ENTRY/proof?receipts=true
+/v1/account/participants/PARTICIPANT/labels
+POST /v1/account/review/participants/PARTICIPANT/unfreeze
+$ rules issuer list
+$ register list --as tenant.example
+$ register import register.csv --as tenant.example --dry-run
+$ labels -p PARTICIPANT
+$ labels -p PARTICIPANT --problems
+$ search attested:gaia-x --facets=all
+$ get https://solo.example/a
+$ get https://house.example/a
 """}
 
 
@@ -194,6 +216,11 @@ def ids(address, release):
         known["ORGANISATION"] = dataset["organization"]["id"]
         known["RESOURCE"] = dataset["resources"][0]["id"]
         known["RULES"] = get("/v1/rules")["hash"]
+    if release >= (0, 5):
+        offer = get("/v1/entries?list=1&key=https://solo.example/a")["entries"][0]
+        tenant = next(it for it in get("/v1/participants")["participants"]
+                      if it["name"] == "Tenant")
+        known.update(LABELLED=offer["key_hash"], TENANT=tenant["participant"], HEAD=tenant["head"])
     return known
 
 

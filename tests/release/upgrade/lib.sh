@@ -28,3 +28,15 @@ allow_sign_in() {
     sed -i "s/^http:.*/&\n  sign_in: {$2: true}/" "$SCRATCH/$1/fedcat.yaml"
     start "$1"
 }
+
+# still_says FILE COMMAND...: the command prints every value of the JSON in FILE, in the same place.
+# It may print further fields.
+still_says() {
+    local changed
+    "${@:2}" >"$SCRATCH/now.json"
+    changed=$(jq -nc --slurpfile before "$1" --slurpfile now "$SCRATCH/now.json" '
+        def outline: if type == "object" then {} elif type == "array" then [length] else . end;
+        $before | path(..) as $path | {$path, was: (getpath($path) | outline),
+            is: ($now | try getpath($path) catch null | outline)} | select(.was != .is)')
+    [ -z "$changed" ] || fail "${*:2} no longer says the same: $changed"
+}
