@@ -51,6 +51,34 @@ pkg_check_modules(SYSTEMD REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(IGRAPH REQUIRED IMPORTED_TARGET igraph>=0.10) # fedcat-sim alone links it
 pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc) # and this
 
+# Adds the target fc_libNAME for a library that is loaded at its first use (store/util/os/library.h).
+# It gives the headers of pkg-config's MODULE, and the soname in the macro FC_LIBNAME.
+function(fc_add_lazy_library name module)
+    set(file ${pkgcfg_lib_${module}_${name}})
+    execute_process(COMMAND ${CMAKE_OBJDUMP} --private-headers ${file} OUTPUT_VARIABLE headers)
+    if(NOT headers MATCHES "SONAME +([^\n]+)")
+        message(FATAL_ERROR "fedcat needs lib${name} as a shared library, but found '${file}'")
+    endif()
+    set(soname ${CMAKE_MATCH_1})
+    string(TOUPPER FC_LIB${name} macro)
+    add_library(fc_lib${name} INTERFACE)
+    target_include_directories(fc_lib${name} SYSTEM INTERFACE ${${module}_INCLUDE_DIRS})
+    target_compile_definitions(fc_lib${name} INTERFACE ${macro}="${soname}")
+    set(lazy_libraries ${lazy_libraries} ${soname} PARENT_SCOPE)
+    # An upgrade of the library may change the soname.
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
+endfunction()
+set(lazy_libraries "")
+fc_add_lazy_library(archive ARCHIVE)
+fc_add_lazy_library(curl CURL)
+fc_add_lazy_library(czmq CZMQ)
+fc_add_lazy_library(gnutls MICROHTTPD)
+fc_add_lazy_library(icui18n ICU)
+fc_add_lazy_library(icuuc ICU)
+fc_add_lazy_library(microhttpd MICROHTTPD)
+fc_add_lazy_library(systemd SYSTEMD)
+fc_add_lazy_library(zmq ZMQ)
+
 # Assertions of our own invariants stay on in release builds.
 string(REPLACE "-DNDEBUG" "" CMAKE_C_FLAGS_RELEASE "${CMAKE_C_FLAGS_RELEASE}")
 string(REPLACE "-DNDEBUG" "" CMAKE_C_FLAGS_RELWITHDEBINFO "${CMAKE_C_FLAGS_RELWITHDEBINFO}")

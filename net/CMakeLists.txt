@@ -7,4 +7,4 @@ target_link_libraries(fc_core PUBLIC fc_replica PRIVATE m)
 
 file(GLOB transport_sources CONFIGURE_DEPENDS transport/*.c)
 add_library(fc_transport STATIC ${transport_sources})
-target_link_libraries(fc_transport PUBLIC fc_core PRIVATE PkgConfig::ZMQ)
+target_link_libraries(fc_transport PUBLIC fc_core PRIVATE fc_libzmq)

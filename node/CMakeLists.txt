@@ -37,10 +37,12 @@ install(FILES web/names/LICENSE DESTINATION share/doc/fedcat/web RENAME LICENSE.
 install(FILES web/README.md ${PROJECT_SOURCE_DIR}/sim/assets/LICENSE.world-atlas
         DESTINATION share/doc/fedcat/web COMPONENT node)
 target_link_libraries(fc_node PUBLIC fc_core fc_transport fc_scrub fc_lmdb fc_search fc_rdf fc_store fc_config
-                      PRIVATE PkgConfig::SYSTEMD PkgConfig::SODIUM
-                              PkgConfig::MICROHTTPD PkgConfig::ZLIB PkgConfig::CURL
-                              PkgConfig::CRYPTO PkgConfig::ARCHIVE PkgConfig::EXPAT
-                              PkgConfig::CZMQ PkgConfig::ZMQ resolv m)
+                      PRIVATE PkgConfig::SODIUM PkgConfig::ZLIB PkgConfig::CRYPTO PkgConfig::EXPAT
+                              fc_libarchive fc_libcurl fc_libczmq fc_libgnutls fc_libmicrohttpd
+                              fc_libsystemd fc_libzmq resolv m)
+list(JOIN lazy_libraries "\",\"" sonames)
+set_source_files_properties(daemon/loop/start.c PROPERTIES
+                            COMPILE_DEFINITIONS FC_LAZY_LIBRARIES="${sonames}")
 add_executable(fedcat main.c)
 target_link_libraries(fedcat PRIVATE fc_node)
 set_target_properties(fedcat PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})

@@ -12,7 +12,8 @@ set(dictionary ${CMAKE_CURRENT_SOURCE_DIR}/util/dictionary_1.zdict)
 set_source_files_properties(util/dictionary.c PROPERTIES OBJECT_DEPENDS ${dictionary}
                             COMPILE_DEFINITIONS FC_DICTIONARY_1="${dictionary}")
 target_link_libraries(fc_util PUBLIC fc_options Threads::Threads
-                      PRIVATE PkgConfig::SODIUM PkgConfig::CRYPTO fc_msgpack PkgConfig::ZSTD)
+                      PRIVATE PkgConfig::SODIUM PkgConfig::CRYPTO fc_msgpack PkgConfig::ZSTD
+                              ${CMAKE_DL_LIBS})
 
 # The store's part of the core (net/CMakeLists.txt). It parses no document.
 add_folders(fc_replica kv/core core)
@@ -32,7 +33,7 @@ set(contexts ${CMAKE_CURRENT_SOURCE_DIR}/rdf/contexts/published.table)
 set_source_files_properties(rdf/contexts/built_in.c PROPERTIES OBJECT_DEPENDS ${contexts}
                             COMPILE_DEFINITIONS FC_CONTEXTS_TABLE="${contexts}")
 target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::CRYPTO
-                      PkgConfig::ICU m)
+                      fc_libicui18n fc_libicuuc m)
 
 # Every document goes through these.
 file(GLOB readers CONFIGURE_DEPENDS util/json/*.c rdf/graph/*.c rdf/jsonld/*.c rdf/parse/*.c)
@@ -40,7 +41,7 @@ set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Rel
 
 add_folders(fc_store util/text model index derived)
 target_link_libraries(fc_store PUBLIC fc_replica fc_rdf
-                      PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
+                      PRIVATE PkgConfig::UTF8PROC fc_libicui18n fc_libicuuc roaring::roaring ${STEMMER})
 
 # Compiles data tables (util/text/README.md) for the C file that includes them. Each NAME.txt is in
 # the folder of that file.

@@ -40,7 +40,8 @@
 
 #include <errno.h>
 #include <string.h>
-#include <zmq.h>
+
+#include "net/transport/libzmq.h"
 
 enum {
     BACKLOG = 4096,          /* all of a hub's providers may reconnect at once */

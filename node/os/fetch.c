@@ -1,6 +1,5 @@
 #include "node/os/fetch.h"
 
-#include <curl/curl.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -12,6 +11,7 @@
 
 #include "node/os/address.h"
 #include "node/os/clock.h"
+#include "node/os/libcurl.h"
 #include "node/os/outbound_limits.h"
 #include "node/os/outbound_proxy.h"
 #include "store/util/os/file.h"

@@ -15,3 +15,11 @@ endif()
 set(ENV{SOURCE_DATE_EPOCH} ${built}) # which TIMESTAMP and the archives go by
 string(TIMESTAMP CPACK_DEBIAN_PACKAGE_RELEASE "%Y%m%d.%H%M" UTC)
 string(TIMESTAMP CPACK_FEDCAT_DATE "%a, %d %b %Y %H:%M:%S +0000" UTC)
+
+# dpkg-shlibdeps sees only the libraries that a program is linked with. The others must be at least
+# the upstream version that it was built with.
+execute_process(COMMAND ${CMAKE_CURRENT_LIST_DIR}/library-packages ", \${Package} (>= \${Version})"
+                        ${CPACK_FEDCAT_NODE_LAZY_LIBRARIES}
+                OUTPUT_VARIABLE lazy_packages COMMAND_ERROR_IS_FATAL ANY)
+string(REGEX REPLACE "-[^- ]*\\)" ")" lazy_packages "${lazy_packages}")
+string(APPEND CPACK_DEBIAN_NODE_PACKAGE_DEPENDS "${lazy_packages}")

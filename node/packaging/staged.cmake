@@ -11,6 +11,7 @@ foreach(part NODE SIM)
     execute_process(COMMAND gzip -9n ${log} COMMAND_ERROR_IS_FATAL ANY)
     execute_process(COMMAND ${CMAKE_CURRENT_LIST_DIR}/sbom ${name} ${CPACK_PACKAGE_VERSION}
                             ${staged}/usr/bin/${name} $ENV{SOURCE_DATE_EPOCH}
+                            ${CPACK_FEDCAT_${part}_LAZY_LIBRARIES}
                     OUTPUT_FILE ${staged}/usr/share/doc/${name}/sbom.spdx.json
                     COMMAND_ERROR_IS_FATAL ANY)
     execute_process(COMMAND find ${staged} -exec touch --no-dereference --date

@@ -13,8 +13,8 @@ function(add_unit_program program group)
     add_executable(${program} ${ARGN})
     set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
     target_compile_options(${program} PRIVATE -O0) # halves the time to compile
-    # The core's tests link only the core.
-    target_link_libraries(${program} PRIVATE
+    # The core's tests link only the core. Some of them are a ZeroMQ peer themselves.
+    target_link_libraries(${program} PRIVATE $<$<STREQUAL:${group},core>:PkgConfig::ZMQ>
                           $<IF:$<STREQUAL:${group},core>,fc_test_helpers,fc_test_support>)
 endfunction()
 

@@ -24,6 +24,7 @@
 #include "store/rdf/contexts/operator_folder.h"
 #include "store/util/limits.h"
 #include "store/util/os/entropy.h"
+#include "store/util/os/library.h"
 
 enum { LOCK_WAIT_MS = 10000 };
 
@@ -342,8 +343,18 @@ static void plan_links(struct fc_daemon *d)
 }
 
 /* Opens everything in order; prints what keeps it from starting. Finish it either way. */
+/* Loads now what a command loads at its first use. Later that could fail and end the node: it may
+ * have run out of file descriptors, or an upgrade may have removed the library. */
+static void load_libraries(void)
+{
+    static const char *const files[] = {FC_LAZY_LIBRARIES};
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        fc_library_load(files[i]);
+}
+
 static enum fc_err start(struct fc_daemon *d)
 {
+    load_libraries();
     enum fc_err err = catch_signals(d);
     d->log.board = fc_board_create();
     d->tls_watch.log = &d->log;

@@ -3,7 +3,8 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <systemd/sd-daemon.h>
+
+#include "node/os/libsystemd.h"
 
 void fc_notify(const char *format, ...)
 {

@@ -14,8 +14,7 @@
  * The socket is an XPUB: a PUB socket that also reports what is subscribed to. */
 #include "node/daemon/notify/pub_socket.h"
 
-#include <czmq.h>
-
+#include "node/os/libczmq.h"
 #include "node/os/socket.h"
 
 enum { HANDSHAKE_MS = 10000, INCOMING_BYTES = 4096 };

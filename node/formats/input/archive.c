@@ -2,13 +2,12 @@
  * checksum. A zip file is read by its central directory, so that a truncated one is an error. */
 #include "node/formats/input/archive.h"
 
-#include <archive.h>
-#include <archive_entry.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/os/gzip.h"
+#include "node/os/libarchive.h"
 #include "store/util/ascii.h"
 #include "store/util/os/spill.h"
 #include "store/util/pack.h"

@@ -3,10 +3,10 @@
  * tag and the nesting depth are limited. */
 #include "node/formats/table/zip_package.h"
 
-#include <archive.h>
-#include <archive_entry.h>
 #include <expat.h>
 #include <strings.h>
+
+#include "node/os/libarchive.h"
 
 /* The limits on the number of parts, the nesting of XML and the size of a tag, and the size of the
  * blocks in which a part is unpacked. */

@@ -1,11 +1,11 @@
 /* Connection details and headers of a request, from libmicrohttpd. A `link` is the library's struct
  * MHD_Connection. The functions are declared in inside.h and http.h. */
-#include <microhttpd.h>
 #include <poll.h>
 #include <strings.h>
 
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
+#include "node/os/libmicrohttpd.h"
 
 /* A client that has closed only its sending side cannot be told from one that has left. So a
  * request is not considered abandoned until this long after it arrived. */

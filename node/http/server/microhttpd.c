@@ -27,8 +27,6 @@
  *   its next answer: such a 304 goes without chunks, and ends its connection.
  * - A Content-Length that is no number it refuses itself, in HTML, before any function of ours is
  *   called, and closes. */
-#include <gnutls/gnutls.h>
-#include <microhttpd.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -40,6 +38,7 @@
 #include "node/http/server/inside.h"
 #include "node/http/server/origin.h"
 #include "node/os/clock.h"
+#include "node/os/libmicrohttpd.h"
 
 enum {
     POOL_BYTES = 64 * 1024,

@@ -1,7 +1,6 @@
 #include "node/http/server/worker_threads.h"
 
 #include <errno.h>
-#include <microhttpd.h>
 #include <poll.h>
 #include <pthread.h>
 #include <stdatomic.h>
@@ -12,6 +11,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "node/os/libmicrohttpd.h"
 #include "store/util/list.h"
 #include "store/util/thread.h"
 

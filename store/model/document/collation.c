@@ -5,9 +5,8 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unicode/ucol.h>
-#include <unicode/ustring.h>
 
+#include "store/util/os/libicu.h"
 #include "store/util/text/iso639.h"
 
 struct fc_collation {

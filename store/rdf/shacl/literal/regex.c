@@ -1,10 +1,8 @@
 #include "store/rdf/shacl/literal/regex.h"
 
-#include <unicode/uregex.h>
-#include <unicode/ustring.h>
-
 #include "store/rdf/shacl/literal/regex_syntax.h"
 #include "store/util/list.h"
+#include "store/util/os/libicu.h"
 
 enum {
     CALLBACK_STEPS = 10000, /* backtracking points between two callbacks */

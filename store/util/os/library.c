@@ -1,0 +1,33 @@
+#include "store/util/os/library.h"
+
+#include <dlfcn.h>
+#include <errno.h>
+#include <stdio.h>
+#include <unistd.h>
+
+enum { LOADER_EXIT_STATUS = 127 };
+
+static _Noreturn void fail(const char *file)
+{
+    (void)fprintf(stderr, "%s: cannot load the library %s (%s); install or upgrade its package\n",
+                  program_invocation_short_name, file, dlerror());
+    _exit(LOADER_EXIT_STATUS);
+}
+
+void *fc_library_load(const char *file)
+{
+    void *library = dlopen(file, RTLD_LAZY);
+    if (!library)
+        fail(file);
+    return library;
+}
+
+void *fc_library_resolve(const char *file, const char *function)
+{
+    const int error = errno;
+    void *address = dlsym(fc_library_load(file), function);
+    if (!address)
+        fail(file);
+    errno = error;
+    return address;
+}
