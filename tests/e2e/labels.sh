@@ -43,17 +43,19 @@ attestations() { # NODE QUERY [OPTION...]
 }
 
 becomes() { # OUTPUT COMMAND...: waits for it
-    local got until=$((SECONDS + 120))
-    until got=$("${@:2}" 2>&1) && [ "$got" = "$1" ]; do
-        [ $SECONDS -lt $until ] || fail "line ${BASH_LINENO[0]}: ${*:2}: \"$got\" instead of \"$1\""
-        sleep 0.05
-    done
+    local got
+    wait_until 120 gets_output "$@" || fail "line ${BASH_LINENO[0]}: ${*:2}: \"$got\" instead of \"$1\""
 }
+gets_output() { got=$("${@:2}" 2>&1) && [ "$got" = "$1" ]; }
 
 is() { # OUTPUT COMMAND...: the first answer that is not pending
-    local got=pending until=$((SECONDS + 120))
-    while [[ $got = pending && $SECONDS -lt $until ]]; do got=$("${@:2}" 2>&1) || true; done
+    local got
+    wait_until 120 gets_final_answer "${@:2}" || true
     [ "$got" = "$1" ] || fail "line ${BASH_LINENO[0]}: ${*:2}: \"$got\" instead of \"$1\""
+}
+gets_final_answer() {
+    got=$("$@" 2>&1) || true
+    [ "$got" != pending ]
 }
 
 describe() { # NODE KEY FILTER [OPTION...]

@@ -19,6 +19,10 @@ finish() {
     # Otherwise a command whose output is redirected would end the test without a word.
     [[ $status = 0 || $command = exit* ]] ||
         echo "FAILED with status $status: $command (lines, innermost first: ${failed_lines:-?})" >&7
+    if [ -e "$SCRATCH/.rejected-by-gojq" ]; then
+        echo "FAILED: gojq rejected: $(sort --unique "$SCRATCH/.rejected-by-gojq")" >&7
+        status=1
+    fi
     for name in "${!PID[@]}"; do
         kill -TERM "${PID[$name]}" 2>/dev/null || true
     done
@@ -54,6 +58,24 @@ require() {
     done
 }
 
+# jq runs gojq, which starts in a tenth of the time but sorts the keys of objects. Use ordered_jq
+# where their order matters. An option or a filter that gojq rejects fails the test at its end,
+# because a check could pass with the empty output.
+jq_program=gojq
+jq() {
+    local jq_status=0
+    command "$jq_program" "$@" || jq_status=$?
+    [[ $jq_program$jq_status != gojq[23] ]] || echo "$*" >>"$SCRATCH/.rejected-by-gojq"
+    return $jq_status
+}
+ordered_jq() { command jq "$@"; }
+
+# as_typed TEXT: runs commands from the manual in this shell, with the jq that its readers have
+as_typed() {
+    local jq_program=jq
+    eval "$1"
+}
+
 # released_before VERSION: whether RELEASED is set, and is a release earlier than VERSION
 released_before() {
     [ -n "${RELEASED:-}" ] || return 1
@@ -71,16 +93,17 @@ fc() {
 # after_own_harvest COMMAND...: a running node starts harvests by itself, and `source run` is refused
 # with status 6 while one of them has the source. This waits for its turn.
 after_own_harvest() {
-    local status errors output until=$((SECONDS + 60))
-    while :; do
-        status=0
-        { errors=$("$@" 2>&1 >&"$output") || status=$?; } {output}>&1
-        exec {output}>&-
-        [[ $status = 6 && $errors = *"another process"* && $SECONDS -lt $until ]] || break
-        sleep 0.1
-    done
+    local status errors
+    wait_until 60 runs_unless_harvesting "$@" || true
     [ -z "$errors" ] || printf '%s\n' "$errors" >&2
-    return $status
+    return "$status"
+}
+runs_unless_harvesting() { # COMMAND...: sets the caller's `status` and `errors`
+    local output
+    status=0
+    { errors=$("$@" 2>&1 >&"$output") || status=$?; } {output}>&1
+    exec {output}>&-
+    [[ $status != 6 || $errors != *"another process"* ]]
 }
 
 # expect STATUS COMMAND...: the command ends with that status
@@ -107,16 +130,24 @@ answering() {
         "${@:2}" <<<"$1"
 }
 
-# eventually SECONDS COMMAND...: waits until it succeeds. The time only ends a test that fails. A
-# sanitized program gets five times as long, because it is that much slower on a busy machine.
-eventually() {
-    local until=$((SECONDS + $1))
-    [ -z "${FEDCAT_SANITIZED:-}" ] || until=$((SECONDS + 5 * $1))
+# wait_until SECONDS COMMAND...: repeats the command until it succeeds, and returns 1 if the time runs
+# out. The pauses grow, so that waiting leaves the processors to the nodes. A sanitized program gets
+# five times as long, because it is that much slower on a busy machine.
+wait_until() {
+    local wait_deadline=$((SECONDS + $1)) wait_pauses=(0.05 0.1 0.15 0.2 0.3 0.4)
+    [ -z "${FEDCAT_SANITIZED:-}" ] || wait_deadline=$((SECONDS + 5 * $1))
     shift
-    until "$@" >/dev/null 2>&1; do
-        [ $SECONDS -lt $until ] || fail "did not come true in time: $*"
-        sleep 0.1
+    until "$@"; do
+        [ $SECONDS -lt $wait_deadline ] || return 1
+        sleep "${wait_pauses[0]:-0.5}"
+        wait_pauses=("${wait_pauses[@]:1}")
     done
+}
+
+# eventually SECONDS COMMAND...: waits until it succeeds, and hides its output. The time only ends a
+# test that fails.
+eventually() {
+    wait_until "$@" >/dev/null 2>&1 || fail "did not come true in time: ${*:2}"
 }
 
 # field NAME: a text or number of the one JSON object on standard input

@@ -31,7 +31,7 @@ each_command() {
 works_as_shown() {
     local line
     echo "$1" >"$SCRATCH/command.log"
-    eval "$1" >"$SCRATCH/output.log" 2>&1 || return 1
+    as_typed "$1" >"$SCRATCH/output.log" 2>&1 || return 1
     for line in "${@:2}"; do
         grep -qx -- "$(sed 's/[][\.*^$]/\\&/g; s/\\\.\\\.\\\./.*/g' <<<"$line")" \
             "$SCRATCH/output.log" || return 1

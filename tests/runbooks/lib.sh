@@ -42,7 +42,7 @@ on() {
     cd "$(desk "$machine")" || exit
     : >"$SCRATCH/output.log"
     while IFS= read -r command; do
-        eval "$command" >>"$SCRATCH/output.log" 2>&1 </dev/null || fail "on $machine: $command"
+        as_typed "$command" >>"$SCRATCH/output.log" 2>&1 </dev/null || fail "on $machine: $command"
     done <<<"$text"
     cd "$SCRATCH" || exit
 }

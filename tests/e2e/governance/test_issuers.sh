@@ -18,7 +18,7 @@ issuer() { fc one rules issuer "$@"; }
 lists() { fc "$1" rules issuer list --json 2>/dev/null | jq -e "$2"; }
 draft() { issuer "$@" --out draft.fcr --quiet >/dev/null && fc one show draft.fcr >out 2>&1; }
 base64url() { basenc --base64url -w 0 | tr -d =; }
-thumbprint() { jq -cjS . "$1" | openssl dgst -sha256 -binary | base64url; }
+thumbprint() { jq -cj . "$1" | openssl dgst -sha256 -binary | base64url; } # with sorted keys
 tail_of() { openssl pkey -in "$1" -pubout -outform DER | tail -c "$2" | head -c "$3" | base64url; }
 
 # Each key as NAME.private, NAME.pem and NAME.jwk.

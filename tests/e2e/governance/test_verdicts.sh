@@ -25,7 +25,7 @@ rules() { # PROPERTY...: a dataset must have each
         --out "rules-$#.fcr" >/dev/null
 }
 url() { sed -n 's/.*answers at //p' "$1.log" | tail -n 1; }
-api() { curl -fsS "$(url "$1")$2" | jq -rc "$3"; }
+api() { curl -fsS "$(url "$1")$2" | ordered_jq -rc "$3"; }
 verdicts() {
     api "$1" '/v1/search?limit=200' \
         '[.hits[] | "\(.key | sub(".*/"; "")):\(.conforms)"] | sort | join(" ")'

@@ -38,7 +38,7 @@ service elsewhere ', "odrl:hasPolicy": {"@id": "https://policies.example/7"}' |
 service nowhere | sed 's/gx:endpoint"/gx:nothing"/' | fc solo publish - >/dev/null
 fc solo publish "$(dirname "$0")/../../../node/samples/de/moselfin/participant.json" >/dev/null
 look dsp "$(url solo)" 20 7 >"$SCRATCH/found"
-[ "$(jq -c .leftOut "$SCRATCH/found")" = '{"urn:fedcat:withoutPolicy":1,"urn:fedcat:policyNotExpressible":3,"urn:fedcat:withoutEndpoint":1}' ] ||
+[ "$(ordered_jq -c .leftOut "$SCRATCH/found")" = '{"urn:fedcat:withoutPolicy":1,"urn:fedcat:policyNotExpressible":3,"urn:fedcat:withoutEndpoint":1}' ] ||
     fail "$(cat "$SCRATCH/found")"
 
 # what is deleted is gone
@@ -93,7 +93,7 @@ sed -i '/^http:/,$d' "$SCRATCH/solo/fedcat.yaml"
 printf 'http:\n  dsp_default_policy: %s\n' "$SCRATCH/policy.json" >>"$SCRATCH/solo/fedcat.yaml"
 start solo
 look dsp "$(url solo)" 20 >"$SCRATCH/found"
-[ "$(jq -c .leftOut "$SCRATCH/found")" = '{"urn:fedcat:withoutPolicy":0,"urn:fedcat:policyNotExpressible":3,"urn:fedcat:withoutEndpoint":1}' ] ||
+[ "$(ordered_jq -c .leftOut "$SCRATCH/found")" = '{"urn:fedcat:withoutPolicy":0,"urn:fedcat:policyNotExpressible":3,"urn:fedcat:withoutEndpoint":1}' ] ||
     fail "$(cat "$SCRATCH/found")"
 curl -sf "$(url solo)/dsp/2025-1/catalog/datasets/https://offers.example/without-policy" |
     jq -e '.hasPolicy[0].permission[0].constraint[0].rightOperand == "http://example.org/EU"' >/dev/null

@@ -38,7 +38,7 @@ finds backup 'kind=service&country=EU'
 finds mail 'hosting=EU'
 
 counts=$(curl -s "$url/v1/search?format=json&facets=format,open" |
-    jq -c '.facets | map_values([.values[] | "\(.name) \(.count)"])')
+    ordered_jq -c '.facets | map_values([.values[] | "\(.name) \(.count)"])')
 [ "$counts" = '{"open":["no 1"],"format":["CSV 2","JSON 1"]}' ] || fail "counts: $counts"
 fc solo search --facets=licence | grep -q 'CC BY 4.0 1' || fail "the command does not name licences"
 fc solo search --facets=provider | grep -q 'Town hall 3' || fail "nor providers"

@@ -17,7 +17,7 @@ enter() { # COMMAND EXPECTED...
     if [[ $1 =~ ^fedcat\ run\ --home\ ([a-z]+) ]]; then
         local node=${BASH_REMATCH[1]}
         sed -i "s|^http:.*|&\n  listen: '127.0.0.1:${http_port[$node]}'|" "$node/fedcat.yaml"
-        eval "$1"
+        as_typed "$1"
         # shellcheck disable=SC2034,SC2004 # lib.sh declares PID, and stops these nodes
         PID[$node]=$!
         eventually 60 fedcat peers --home "$node"

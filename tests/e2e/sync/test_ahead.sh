@@ -46,7 +46,7 @@ has source ahead >/dev/null || fail "what peers had is lost"
 # A full disk that the node cannot foresee, here a limit on the size of files: whoever publishes is
 # told that the outcome is unknown, again and again, and peers may have the change.
 fill_and_free() { # ROUND: sets `sent` if the peer got the first entry that was refused
-    local refused=() i until
+    local refused=() i
     prlimit --pid "${PID[source]}" --fsize="$(stat -c %s "$SCRATCH/source/store/data.mdb"):"
     for i in $(seq 1 40); do
         publish "full-$1-$i" >/dev/null || refused+=("full-$1-$i")
@@ -55,10 +55,7 @@ fill_and_free() { # ROUND: sets `sent` if the peer got the first entry that was 
     [ ${#refused[@]} = 3 ] || fail "the disk is not full"
     grep -qi "no space left" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
     is_unknown=$(grep -c "the outcome is unknown" "$SCRATCH/err" || true)
-    until=$((SECONDS + 10))
-    until [[ $sent || $SECONDS -ge $until ]]; do
-        if has peer "${refused[0]}" &>/dev/null; then sent=yes; else sleep 0.1; fi
-    done
+    if [[ ! $sent ]] && wait_until 10 has peer "${refused[0]}" &>/dev/null; then sent=yes; fi
     prlimit --pid "${PID[source]}" --fsize=unlimited:
     eventually 60 publish "after-$1"
 }
