@@ -1,5 +1,13 @@
 # docs/develop/testing.md describes the kinds of tests; add_test.cmake how they are registered.
 include(add_test.cmake)
+# Left to --all, so that the default suite takes under ten minutes. No unit test belongs here.
+set(long_tests e2e_test_bounded_work e2e_test_federation_life e2e_test_old_index e2e_test_own_labels
+    e2e_test_replacements e2e_test_source_deletions robustness sim_capture sim_check_broken_takedown
+    sim_check_on_disk sim_examples sim_studies)
+# These run for half a minute or more, so they start early. Other tests give their COST themselves.
+set(slow_tests e2e_test_conditions e2e_test_http_limits e2e_test_labels e2e_test_ldes e2e_test_oai
+    e2e_test_own_labels e2e_test_restore_peers e2e_test_restore_unpinned test_index
+    test_journal_powercut test_ledger_order test_transport)
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 
 file(GLOB support CONFIGURE_DEPENDS support/*.c)
@@ -187,22 +195,34 @@ fc_add_test(manual_site_in_browser COMMAND ${here}/manual/site --browser
 fc_add_script(manual_first_pages manual/first_pages NEEDS fedcat-sim)
 
 # The project itself: source rules, lint, the demo, build folders and packages.
-fc_add_test(source_check COMMAND ${here}/check-source)
-fc_add_test(runner COMMAND python3 -B ${here}/runner/test_results.py)
-fc_add_test(lint COMMAND ${here}/check-new ${PROJECT_BINARY_DIR} LABELS all NEEDS fedcat
-            PACKAGES lint node TIMEOUT 3000 COST 400)
+fc_add_test(source_check COMMAND ${here}/check-source LABELS first)
+fc_add_test(runner COMMAND python3 -B ${here}/runner/test_runner.py)
+fc_add_test(lint COMMAND ${here}/check-new --only rest LABELS all first PACKAGES lint node)
+# clang-tidy needs the headers that the build generates.
+set(tidy ${here}/check-new --only clang-tidy)
+fc_add_test(lint_c COMMAND ${tidy} --release ${latest_release} ${PROJECT_BINARY_DIR}
+            LABELS all first NEEDS fedcat PACKAGES lint TIMEOUT 3000)
+fc_add_test(lint_c_all_paths COMMAND ${tidy} ${PROJECT_BINARY_DIR}
+            LABELS nightly NEEDS fedcat PACKAGES lint TIMEOUT 7200 COST 400)
+fc_add_test(lint_shortcuts COMMAND python3 -B ${here}/lint/test_tidy.py LABELS all PACKAGES lint)
 fc_add_test(demo COMMAND ${PROJECT_SOURCE_DIR}/node/demo --once NEEDS fedcat
             ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR} LABELS all)
 fc_add_test(build_folder COMMAND ${here}/tools/build_folder LABELS all PACKAGES bench)
 fc_add_test(package_built_in COMMAND ${here}/package/built_in ${PROJECT_BINARY_DIR} LABELS all
             NEEDS fedcat fedcat-sim fedcat-manuals)
-# Each also upgrades a machine from a release, and both pack in the build folder.
+# All three pack in the build folder. Two also boot machines, and upgrade one from a release.
 set(package NEEDS fedcat fedcat-sim fedcat-manuals TIMEOUT 2400 COST 500 PACKAGES package)
-fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} ${latest_release}
-            LABELS all ${package})
+fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} LABELS all ${package})
+fc_add_test(package_machines COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} ${latest_release}
+            LABELS nightly history ${package})
 fc_add_test(package_first_release COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} dc251d5
             LABELS nightly history ${package} history)
-set_tests_properties(package package_first_release PROPERTIES RESOURCE_LOCK cpack)
+set_tests_properties(package package_machines package_first_release PROPERTIES RESOURCE_LOCK cpack)
+# tests/run adds FEDCAT_BENCH when it runs these.
+fc_add_test(bench_peers COMMAND ${here}/bench/peers --offers 200 --rounds 2 --only floor,sqlite
+            LABELS all NEEDS fedcat fedcat-pair fedcat-floor fedcat-bench fedcat-published fedcat-answers)
+fc_add_test(bench_peers_search COST 50 LABELS all NEEDS fedcat fedcat-pair PACKAGES postgresql
+            COMMAND ${here}/bench/peers --offers 200 --rounds 1 --only fedcat,postgresql)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)
 add_executable(add_members tools/add_members.c bench/offers.c)

@@ -5,11 +5,11 @@
 # of node/debian-packages) before it. Both are stored as CTest labels. A program that is a target
 # is needed without being named. Exit status 77 means skipped.
 #
-# LABELS: `all` runs only with --all, `nightly` only with --nightly; `history` builds an earlier
-# release; `sanitized` is left to the build with sanitizers if that runs too; `data` takes too
-# long to run both with and without the public data.
-# A test that needs a browser, an office suite or a server gets `all`.
-# Tests with a high COST start first.
+# LABELS: `all` runs only with --all, `nightly` only with --nightly; `first` does not wait for what
+# the other tests need; `history` builds an earlier release; `sanitized` is left to the build with
+# sanitizers if that runs too; `data` takes too long to run both with and without the public data.
+# A test gets `all` if it is in `long_tests`, or needs a package that takes long to install, such as
+# Node.js, a browser or a server. Tests with a high COST start first.
 function(fc_add_test name)
     cmake_parse_arguments(PARSE_ARGV 1 test "" "TIMEOUT;COST" "COMMAND;LABELS;NEEDS;PACKAGES;ENVIRONMENT")
     list(GET test_COMMAND 0 program)
@@ -18,13 +18,15 @@ function(fc_add_test name)
     else()
         list(APPEND test_PACKAGES script)
     endif()
-    if(test_PACKAGES MATCHES "chromium|nginx|promtool|soffice|virtuoso")
+    if(name IN_LIST long_tests OR test_PACKAGES MATCHES "chromium|nginx|node|promtool|site|soffice|virtuoso")
         list(APPEND test_LABELS all)
     endif()
     if(NOT test_TIMEOUT)
         set(test_TIMEOUT 1800) # ends a test that hangs, but no slow one on a busy machine
     endif()
-    if(NOT test_COST)
+    if(name IN_LIST slow_tests)
+        set(test_COST 60)
+    elseif(NOT test_COST)
         set(test_COST 1)
     endif()
     if(FEDCAT_SANITIZE)

@@ -21,9 +21,3 @@ add_executable(fedcat-pair beside/pair.c bench.c daemons.c offers.c)
 target_link_libraries(fedcat-pair PRIVATE fc_test_support)
 add_executable(fedcat-floor beside/floor.c bench.c)
 target_link_libraries(fedcat-floor PRIVATE fc_test_support PkgConfig::ZMQ PkgConfig::SODIUM)
-if(FEDCAT_TESTS AND NOT FEDCAT_SANITIZE)
-    fc_add_test(bench_peers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers --offers 200 --rounds 2 --only floor,sqlite
-                LABELS all NEEDS fedcat fedcat-pair fedcat-floor fedcat-bench fedcat-published fedcat-answers)
-    fc_add_test(bench_peers_search COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers --offers 200 --rounds 1 --only fedcat,postgresql
-                COST 50 LABELS all NEEDS fedcat fedcat-pair PACKAGES postgresql)
-endif()

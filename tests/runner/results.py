@@ -1,4 +1,4 @@
-"""Counts the results in CTest's JUnit report.
+"""Counts results from the tests' exit statuses and output.
 
 Each cmocka case counts as one test, and so does every other program or script. A script's line
 "SKIP: reason" that does not end it stands for a part that did not run, and counts as skipped.
@@ -6,9 +6,8 @@ Each cmocka case counts as one test, and so does every other program or script. 
 
 import re
 from dataclasses import dataclass, field
-from pathlib import Path
-from xml.etree import ElementTree
 
+SKIP_STATUS = 77
 CASE = re.compile(r"\[ RUN      \] (.*)")
 VERDICT = re.compile(r"\[ *(OK|FAILED|SKIPPED) *\] (.*)")
 REASON = re.compile(r"^SKIP: (.*)", re.MULTILINE)
@@ -33,12 +32,29 @@ class Results:
     passed: int = 0
     failed: list[tuple[str, str]] = field(default_factory=list)
     skipped: list[tuple[str, str]] = field(default_factory=list)
-    times: list[tuple[float, str]] = field(default_factory=list)
+    times: list[tuple[float, float, str]] = field(default_factory=list)  # CPU, elapsed, test
 
-    def slowest(self) -> str:
-        """The twenty tests that took longest."""
-        lines = [f"{seconds:6.0f}  {name}" for seconds, name in sorted(self.times)[:-21:-1]]
-        return "\n".join(["Seconds of the slowest tests:", *lines])
+    @classmethod
+    def of_test(cls, name: str, status: int, output: str) -> "Results":
+        """Counts one program or script."""
+        own = cls()
+        if CASE.search(output):
+            own.add_cases(name, output)
+        elif status == SKIP_STATUS:
+            own.add_skip(name, output)
+        elif status == 0:
+            own.passed += 1
+            own.skipped += [(f"{name} (a part)", reason) for reason in REASON.findall(output)]
+        # A program can fail after its last case, as it does when it leaks.
+        if status not in (0, SKIP_STATUS) and not own.failed:
+            own.failed.append((name, output.strip() or f"it ended with status {status}"))
+        return own
+
+    def add(self, other: "Results") -> None:
+        self.passed += other.passed
+        self.failed += other.failed
+        self.skipped += other.skipped
+        self.times += other.times
 
     def add_skip(self, name: str, output: str) -> None:
         """Counts a skipped test, or a failed one if its output gives no reason."""
@@ -60,48 +76,24 @@ class Results:
             else:
                 self.failed.append((f"{name}: {case}", text))
 
-    def add_test(self, name: str, outcome: str, output: str) -> None:
-        """Counts one CTest test, whose outcome is passed, failed or skipped."""
-        failed_before = len(self.failed)
-        if CASE.search(output):
-            self.add_cases(name, output)
-        elif outcome == "skipped":
-            self.add_skip(name, output)
-        elif outcome == "passed":
-            self.passed += 1
-            self.skipped += [(f"{name} (a part)", reason) for reason in REASON.findall(output)]
-        # A program can fail after its last case, as it does when it leaks.
-        if outcome == "failed" and len(self.failed) == failed_before:
-            self.failed.append((name, output))
+    def costliest(self) -> str:
+        """The twenty tests that took the most processor time, which is what limits a run."""
+        lines = [f"{cpu_s:6.0f} {seconds:6.0f}  {name}"
+                 for cpu_s, seconds, name in sorted(self.times, reverse=True)[:20]]
+        total = f"{sum(cpu_s for cpu_s, _, _ in self.times):6.0f} {'':6}  all tests"
+        return "\n".join(["Processor time and duration of the costliest tests, in seconds:",
+                          *lines, total])
 
-    def add_report(self, report: Path, suffix: str = "", postpone: bool = False) -> list[str]:
-        """Counts the tests of a report; `suffix` is appended to their names. With `postpone`, tests
-        that lacked the public data and did not fail are returned instead, to be run with it."""
-        postponed = []
-        for test in ElementTree.parse(report).iter("testcase"):
-            not_run = test.find("skipped")
-            why = "" if not_run is None else not_run.get("message", "")
-            if why == "SKIP_RETURN_CODE=77":
-                outcome = "skipped"
-            else:
-                outcome = "passed" if test.get("status") == "run" else "failed"
-            name, output = test.get("name", ""), test.findtext("system-out") or why
-            self.times.append((float(test.get("time", 0)), name + suffix))
-            own = Results()
-            own.add_test(name + suffix, outcome, output)
-            if postpone and not own.failed and NEEDS_DATA in "".join(REASON.findall(output)):
-                postponed.append(name)
-            else:
-                self.passed += own.passed
-                self.failed += own.failed
-                self.skipped += own.skipped
-        return postponed
-
-    def summary(self) -> str:
-        """The failures with the end of their output, the skips by reason, and the totals."""
+    def failures(self) -> str:
+        """The failures with the end of their output."""
         lines = []
         for name, output in self.failed:
             lines += ["", f"--- {name} failed:", *excerpt(output)]
+        return "\n".join(lines)
+
+    def summary(self, remarks: list[str]) -> str:
+        """The failures again, the skips by reason, the remarks, and the totals."""
+        lines = [self.failures()] if self.failed else []
         by_reason: dict[str, list[str]] = {}
         for name, reason in self.skipped:
             by_reason.setdefault(reason, []).append(name)
@@ -110,4 +102,10 @@ class Results:
         if self.failed:
             lines += ["", "Failed:", *(f"  {name}" for name, _ in self.failed)]
         totals = f"{self.passed} passed, {len(self.failed)} failed, {len(self.skipped)} skipped"
-        return "\n".join([*lines, "", totals])
+        return "\n".join([*lines, "", *remarks, totals])
+
+
+def asks_for_data(status: int, output: str) -> bool:
+    """Whether a test did not fail, but skipped something for lack of the public data."""
+    skips = "".join(REASON.findall(output))
+    return NEEDS_DATA in skips and not Results.of_test("", status, output).failed
