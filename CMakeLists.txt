@@ -96,13 +96,18 @@ target_compile_options(fc_options INTERFACE
     $<$<C_COMPILER_ID:GNU>:-fno-ipa-modref>)
 if(FEDCAT_SANITIZE)
     target_compile_options(fc_options INTERFACE -fsanitize=address,undefined
-                           -fno-sanitize-recover=all -fno-omit-frame-pointer -O1
-                           -gline-tables-only)
-    target_link_options(fc_options INTERFACE -fsanitize=address,undefined)
+                           -fno-sanitize-recover=all -fno-omit-frame-pointer -gline-tables-only)
+    # Relocating the sanitizers' tables would take a quarter of the time to start a program.
+    target_link_options(fc_options INTERFACE -fsanitize=address,undefined
+                        $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-no-pie>)
 elseif(FEDCAT_TSAN)
     # At -O1 GCC takes more variables for uninitialised than in the release build, which is checked.
-    target_compile_options(fc_options INTERFACE -fsanitize=thread -O1 -g1 -Wno-maybe-uninitialized)
+    target_compile_options(fc_options INTERFACE -fsanitize=thread -g1 -Wno-maybe-uninitialized)
     target_link_options(fc_options INTERFACE -fsanitize=thread)
+endif()
+if(FEDCAT_SANITIZE OR FEDCAT_TSAN)
+    # Not among fc_options, where it would override the -O0 of a target.
+    add_compile_options(-O1)
 endif()
 
 if(FEDCAT_FUZZ)

@@ -2,6 +2,11 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c)
 list(FILTER sources EXCLUDE REGEX "/node/main\\.c$")
 add_library(fc_node STATIC ${sources})
+if((FEDCAT_SANITIZE OR FEDCAT_TSAN) AND NOT FEDCAT_FUZZ)
+    # Optimising these would take longer than the tests spend in them.
+    list(FILTER sources EXCLUDE REGEX "/node/formats/")
+    set_source_files_properties(${sources} PROPERTIES COMPILE_OPTIONS -O0)
+endif()
 set(openapi ${CMAKE_CURRENT_SOURCE_DIR}/http/v1/openapi.json)
 set_source_files_properties(http/v1/openapi.c PROPERTIES OBJECT_DEPENDS ${openapi}
                             COMPILE_DEFINITIONS FC_OPENAPI="${openapi}")

@@ -29,6 +29,9 @@ list(REMOVE_ITEM sources ${world_sources})
 add_library(fc_world STATIC ${world_sources})
 target_link_libraries(fc_world PUBLIC fc_core fc_verify PRIVATE fc_lmdb m)
 add_library(fc_sim STATIC ${sources})
+if(FEDCAT_SANITIZE AND NOT FEDCAT_FUZZ) # optimising it would take longer than the tests spend in it
+    target_compile_options(fc_sim PRIVATE -O0)
+endif()
 # Fused multiply-add would make traces differ between processors: see network/distributions.h.
 target_compile_options(fc_world PRIVATE -ffp-contract=off)
 target_compile_options(fc_sim PRIVATE -ffp-contract=off)
