@@ -79,8 +79,9 @@ file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
 # CI runs each script once: those that feed parsers under the sanitizers, and the others without. A
 # sanitized program takes three times as long to start, so these, with their hundreds of commands or
 # their limits on memory, are among the others.
-set(unsanitized bounded_work ces_pointers convert dsp dsp_large edc_crawl http_limits import_large
-    ldes ldes_ring source_dataspace source_deletions source_events source_large strangers)
+set(unsanitized arrival_order bounded_work ces_pointers convert dsp dsp_large edc_crawl http_limits
+    import_large ldes ldes_ring own_labels source_dataspace source_deletions source_events
+    source_large strangers)
 if(FEDCAT_SANITIZE) # it preloads a library, which AddressSanitizer does not allow
     list(FILTER scripts EXCLUDE REGEX "/test_clock\\.sh$")
 endif()
@@ -197,14 +198,18 @@ fc_add_script(manual_first_pages manual/first_pages NEEDS fedcat-sim)
 # The project itself: source rules, lint, the demo, build folders and packages.
 fc_add_test(source_check COMMAND ${here}/check-source LABELS first)
 fc_add_test(runner COMMAND python3 -B ${here}/runner/test_runner.py)
-fc_add_test(lint COMMAND ${here}/check-new --only rest LABELS all first PACKAGES lint node)
+foreach(part format python shell workflows)
+    fc_add_test(lint_${part} COMMAND ${here}/check-new --only ${part} LABELS all first PACKAGES lint)
+endforeach()
+fc_add_test(lint_javascript COMMAND ${here}/check-new --only javascript LABELS all first
+            PACKAGES lint node)
 # clang-tidy needs the headers that the build generates.
-set(tidy ${here}/check-new --only clang-tidy)
+set(tidy ${here}/check-new --only c)
 fc_add_test(lint_c COMMAND ${tidy} --release ${latest_release} ${PROJECT_BINARY_DIR}
             LABELS all first NEEDS fedcat PACKAGES lint TIMEOUT 3000)
 fc_add_test(lint_c_all_paths COMMAND ${tidy} ${PROJECT_BINARY_DIR}
             LABELS nightly NEEDS fedcat PACKAGES lint TIMEOUT 7200 COST 400)
-fc_add_test(lint_shortcuts COMMAND python3 -B ${here}/lint/test_tidy.py LABELS all PACKAGES lint)
+fc_add_test(tidy_shortcuts COMMAND python3 -B ${here}/lint/test_tidy.py LABELS all PACKAGES lint)
 fc_add_test(demo COMMAND ${PROJECT_SOURCE_DIR}/node/demo --once NEEDS fedcat
             ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR} LABELS all)
 fc_add_test(build_folder COMMAND ${here}/tools/build_folder LABELS all PACKAGES bench)

@@ -63,7 +63,7 @@ foreach(commit version IN ZIP_LISTS releases versions)
     choose_labels(${commit})
     fc_add_test(${name}_build COMMAND ${here}/build ${commit} ${programs}/${commit}/fedcat
                 LABELS ${labels} PACKAGES ${packages} COST 100)
-    set_tests_properties(${name}_build PROPERTIES FIXTURES_SETUP ${commit} PROCESSORS 2)
+    set_tests_properties(${name}_build PROPERTIES FIXTURES_SETUP ${commit})
 
     set(mixed RELEASES ${commit} COMMAND)
     add_mixed_test(${name}_answers ${mixed} ${here}/answers)

@@ -1,13 +1,13 @@
 """Which of the registered tests the options ask for."""
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
-from changes import changed_files, nearest_tests
+from changes import changed_files, find_base, nearest_tests
 from errors import UsageError
 from failed_list import failed_names
-from registry import Build, Tests
+from registry import PLAIN, Build, Test, Tests
 
-LINTERS = ("lint", "lint_c")
+LINT_CHANGED = "lint_changed"  # the one test that CMake does not register
 
 
 @dataclass
@@ -39,25 +39,39 @@ class Selection:
             return lacking(registered, unwanted | (set() if self.everything else {"all"}))
         chosen: Tests = {}
         if self.base:
-            chosen |= lacking(self.near_changes(registered), unwanted)
+            chosen |= lacking(self.near_changes(build, registered), unwanted)
         if self.failed:
-            chosen |= {name: registered[name] for name in failed_names(build) if name in registered}
+            chosen |= self.failed_before(build, registered)
         for name in self.names:
             chosen |= named(name, registered, unwanted)
         return chosen
 
-    def near_changes(self, registered: Tests) -> Tests:
-        """The tests nearest to the changed files, and the linters for just those files."""
+    def failed_before(self, build: Build, registered: Tests) -> Tests:
+        names = failed_names(build)
+        tests = {name: registered[name] for name in names if name in registered}
+        if LINT_CHANGED in names and not self.base:
+            base = find_base(None)
+            tests[LINT_CHANGED] = lint_changed(base, changed_files(base))
+        return tests
+
+    def near_changes(self, build: Build, registered: Tests) -> Tests:
+        """The tests nearest to the changed files, and one that lints just those files."""
         files = changed_files(self.base)
         names = nearest_tests(files, registered) | {"source_check"}
         tests = {name: test for name, test in registered.items() if name in names}
-        for name in registered.keys() & LINTERS:
-            program, *arguments = registered[name].command
-            tests[name] = replace(registered[name],
-                                  command=[program, "--since", self.base, *arguments])
-        if not any(file.endswith((".c", ".h")) for file in files):
-            tests.pop("lint_c", None)  # it would build fedcat first
+        if not build.sanitizer:
+            tests[LINT_CHANGED] = lint_changed(self.base, files)
         return tests
+
+
+def lint_changed(base: str, files: list[str]) -> Test:
+    labels = ["first", "packages:lint", "packages:script"]
+    if any(file.endswith((".c", ".h")) for file in files):
+        labels.append("target:fedcat")  # for the generated headers
+    if any(file.endswith((".js", ".mjs", ".cjs", ".ts")) for file in files):
+        labels.append("packages:node")
+    return Test(LINT_CHANGED, PLAIN, ["tests/check-new", "--since", base, PLAIN.folder],
+                labels=labels)
 
 
 def lacking(tests: Tests, labels: set[str]) -> Tests:

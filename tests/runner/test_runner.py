@@ -227,8 +227,7 @@ class Choices(Project):
                         *arguments], cwd=self.root, check=True, capture_output=True)
 
     def test_changed_lints_and_runs_the_nearest_tests(self) -> None:
-        for name in "lint", "lint_c":
-            self.add(name, '[ "$1" = --since ] && git cat-file -e "$2"', 'LABELS "all;first"')
+        self.write("tests/check-new", '[ "$1" = --since ] && git cat-file -e "$2"')
         for path in "store/kv/test_kv", "node/os/test_dns":
             self.write(f"tests/unit/{path}.c", "")
             self.add(Path(path).name, "true")
@@ -239,20 +238,20 @@ class Choices(Project):
         self.git("commit", "-m", "first")
         self.git("update-ref", "refs/remotes/origin/main", "HEAD")
         for file, tests in {
-            "store/kv/lmdb/pages.c": ["lint", "lint_c", "test_kv"],
-            "node/cmd/cmd_backup.c": ["e2e_test_backup", "lint", "lint_c", "test_dns"],
-            "tests/unit/node/os/test_dns.c": ["lint", "lint_c", "test_dns"],
-            "tests/e2e/http/test_oai.sh": ["e2e_test_oai", "lint"],
-            "tests/e2e/serve.py": ["e2e_test_oai", "lint"],
-            "README.md": ["lint"],
+            "store/kv/lmdb/pages.c": ["test_kv"],
+            "node/cmd/cmd_backup.c": ["e2e_test_backup", "test_dns"],
+            "tests/unit/node/os/test_dns.c": ["test_dns"],
+            "tests/e2e/http/test_oai.sh": ["e2e_test_oai"],
+            "tests/e2e/serve.py": ["e2e_test_oai"],
+            "README.md": [],
         }.items():
             with self.subTest(file):
                 self.write(file, "true changed")
-                self.assertEqual(self.ran("--changed"), tests)
+                self.assertEqual(self.ran("--changed"), sorted([*tests, "lint_changed"]))
                 self.git("add", ".")
                 self.git("commit", "-m", "change")
                 self.assertEqual(self.lines("--changed")[-1],
-                                 f"{len(tests)} passed, 0 failed, 0 skipped")
+                                 f"{len(tests) + 1} passed, 0 failed, 0 skipped")
                 self.git("reset", "--hard", "origin/main")
         self.assertIn("has no commit 'nowhere'", self.lines("--since", "nowhere")[-1])
 
