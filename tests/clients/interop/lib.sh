@@ -1,11 +1,11 @@
 # What the tests of others' protocols share, beside e2e/lib.sh: the program that looks at answers.
-interop=$(dirname "${BASH_SOURCE[0]}")
-"$interop/../../tools/install_modules" "$interop"
+interop=$(realpath "$(dirname "${BASH_SOURCE[0]}")")
 
 # look SCRIPT ARGUMENTS...
 look() {
     local script=$1
     shift
+    "$interop/../../tools/install_modules" "$interop"
     node "$interop/$script.mjs" "$@"
 }
 

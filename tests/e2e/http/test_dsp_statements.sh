@@ -11,7 +11,7 @@ stop solo
 echo '{"@type": "Offer", "permission": [{"action": "use"}]}' >"$SCRATCH/policy.json"
 sed -i "s|^http:|http:\n  dsp_default_policy: $SCRATCH/policy.json|" "$SCRATCH/solo/fedcat.yaml"
 start solo
-node "$here/../clients/interop/dsp-statements.mjs" --cases | fc solo publish --ndjson - >/dev/null
+look dsp-statements --cases | fc solo publish --ndjson - >/dev/null
 mapfile -t samples < <(
     find "$here/../../node/samples" -name '*.json*' ! -name participant.json ! -name did.json
 )

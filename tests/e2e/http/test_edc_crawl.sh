@@ -15,7 +15,7 @@ END
 sed -i "s|^http:|http:\n  dsp_default_policy: $SCRATCH/policy.json|" "$SCRATCH/solo/fedcat.yaml"
 start solo
 
-node "$here/../clients/interop/dsp-statements.mjs" --cases >"$SCRATCH/cases.ndjson"
+look dsp-statements --cases >"$SCRATCH/cases.ndjson"
 fc solo publish --ndjson "$SCRATCH/cases.ndjson" >/dev/null
 mapfile -t samples < <(
     find "$here/../../node/samples" -name '*.json*' ! -name participant.json ! -name did.json

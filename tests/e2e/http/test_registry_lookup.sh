@@ -7,6 +7,6 @@ require node
 . "$here/../clients/interop/lib.sh"
 
 found solo
-node "$here/../clients/interop/registry-lookup.mjs" --documents | fc solo publish --ndjson - >/dev/null
+look registry-lookup --documents | fc solo publish --ndjson - >/dev/null
 have_data dsp-2025-1/context gaia-x/ontology-2511/gx.context.jsonld || true # else built-in copies
 look registry-lookup "$(url solo)" "$DATA"
