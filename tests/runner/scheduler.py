@@ -18,6 +18,8 @@ from results import SKIP_STATUS, Results, asks_for_data
 from stages import say
 
 JOBS_PER_CORE = 3  # tests with daemons, browsers or disks mostly wait
+# Stand-ins that fail. The linter installs Node.js, but the default suite must work without it.
+NOT_INSTALLED = Path(__file__).resolve().with_name("not_installed")
 
 
 class Scheduler:
@@ -74,6 +76,8 @@ class Scheduler:
         log = Path(test.build.folder, "test-logs", f"{test.name}.log")
         log.parent.mkdir(exist_ok=True)
         environment = {**os.environ, **test.environment, "FEDCAT_TEST_DATA": data}
+        if {"all", "nightly", "first"}.isdisjoint(test.labels):
+            environment["PATH"] = f"{NOT_INSTALLED}:{environment['PATH']}"
         try:
             return self.processes.run(test.command, log, test.timeout_s, test.directory,
                                       environment)

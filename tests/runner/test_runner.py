@@ -128,6 +128,9 @@ class Counts(Project):
     def test_a_mistyped_data_folder_fails(self) -> None:
         self.expect(f"FEDCAT_TEST_DATA=nowhere; . '{DATA_SH}'", 0, 1, 0)
 
+    def test_the_default_suite_cannot_use_node(self) -> None:
+        self.expect("node --version || npm --version", 0, 1, 0)
+
     def test_a_filter_that_gojq_rejects_fails_the_script(self) -> None:
         script = f"FEDCAT=true; . '{E2E_SH}'; [ \"$(jq -n OPTION empty)\" = '' ]"
         self.expect(script.replace("OPTION", "-c"), 1, 0, 0)
@@ -237,14 +240,15 @@ class Choices(Project):
         self.git("add", ".")
         self.git("commit", "-m", "first")
         self.git("update-ref", "refs/remotes/origin/main", "HEAD")
-        for file, tests in {
+        nearest: dict[str, list[str]] = {
             "store/kv/lmdb/pages.c": ["test_kv"],
             "node/cmd/cmd_backup.c": ["e2e_test_backup", "test_dns"],
             "tests/unit/node/os/test_dns.c": ["test_dns"],
             "tests/e2e/http/test_oai.sh": ["e2e_test_oai"],
             "tests/e2e/serve.py": ["e2e_test_oai"],
             "README.md": [],
-        }.items():
+        }
+        for file, tests in nearest.items():
             with self.subTest(file):
                 self.write(file, "true changed")
                 self.assertEqual(self.ran("--changed"), sorted([*tests, "lint_changed"]))
