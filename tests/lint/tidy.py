@@ -93,6 +93,14 @@ class Checker:
         tools = [*SETTINGS, __file__, "/etc/debian_version"]
         self.tools = [version, *(digest_of(file) for file in tools if os.path.exists(file))]
 
+    def generate_headers(self, build: str, files: list[str]) -> None:
+        """Compiles the few files that include generated ones, which makes the build write those."""
+        commands = [self.commands.get(os.path.abspath(file)) for file in files
+                    if GENERATED in inputs_of(file)]
+        objects = [it["command"].rsplit(" -o ", 1)[1].split()[0] for it in commands if it]
+        if objects:  # clang-tidy reports a header that is still missing
+            subprocess.run(["node/build", build, *objects], stdout=subprocess.DEVNULL)
+
     def unit(self, file: str, analyse: bool) -> Unit:
         """A file that the build does not compile, such as a header, gets the command of the
         nearest one. clang-tidy's own guess would break the added arguments."""
@@ -148,6 +156,8 @@ class Checker:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--deep", action="store_true", help="follow more paths")
+    parser.add_argument("--generate", action="store_true",
+                        help="first build the generated headers that the files include")
     parser.add_argument("--release", metavar="COMMIT",
                         help="no path analysis where a file and its headers are as in this commit")
     parser.add_argument("build", help="the folder that has compile_commands.json")
@@ -156,6 +166,8 @@ def main() -> int:
     checker = Checker(options.build, options.files, NODES_MAX_DEEP if options.deep else NODES_MAX)
     sources = [file for file in options.files if file not in checker.headers]
     files = sources + sorted(checker.headers.difference(*map(inputs_of, sources)))
+    if options.generate:
+        checker.generate_headers(options.build, files)
     changed = needing_analysis(files, options.release)
     released = [file for file in files if file not in changed]
     # Findings are most likely in what has changed, so they need not wait for the rest.

@@ -19,7 +19,7 @@ def install(sections: list[str]) -> None:
     """It keeps the terminal, where sudo may ask for a password."""
     if not sections:
         return
-    with INSTALLING, stage(f"installing what is missing of [{'] ['.join(sections)}]"):
+    with INSTALLING, stage(f"checking and installing packages ({', '.join(sections)})"):
         if subprocess.run(["node/install-packages", *sections]).returncode != 0:
             raise StepFailed("installing packages", "see apt's lines above")
 

@@ -23,6 +23,7 @@ AREAS = {
     "sim/scenarios/": ("sim_scenarios",),
     "tests/run": ("runner",),
 }
+MANUAL_READERS = ("api_", "e2e_", "runbook_")  # tests that may run the commands of a page
 SOURCES = ("store/", "net/", "node/", "sim/")
 
 
@@ -103,7 +104,7 @@ def nearest_tests(changed: list[str], tests: Tests) -> set[str]:
         prefixes = next((it for area, it in AREAS.items() if file.startswith(area)), ())
         found |= {name for name in tests if name.startswith(prefixes)}
         if path.suffix == ".md":
-            found |= mentioning(path, files) if file.startswith("docs/") else set()
+            found |= {name for name in mentioning(path, files) if name.startswith(MANUAL_READERS)}
         elif file.startswith("tests/") and not prefixes:
             found |= near_test_file(path, files)
         elif file.startswith(SOURCES) and not prefixes:

@@ -2,7 +2,7 @@
 
 A failure is printed when it happens, and the test is not run again. The last line is
 "N passed, N failed, N skipped". Where CI is set, warnings are errors, and a run that chooses no
-tests is one with --all.
+tests is one with --all. NAME, --changed and --failed add up.
 
 Tests first run as in a plain clone, without the public data. Those that ask for it
 then run again with it, if FEDCAT_TEST_DATA or ../shared/data has it (docs/develop/testing.md).
@@ -28,7 +28,8 @@ def read_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="tests/run", description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", metavar="NAME", nargs="*",
-                        help="only the tests that have this name or, if none has, contain it")
+                        help="only the tests that have this name or, if none has, contain it; or "
+                        "those nearest to this file")
     parser.add_argument("--changed", action="store_true",
                         help="only lint the files that differ from origin/main, and run the tests "
                         "nearest to them")
@@ -48,11 +49,14 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--threads", dest="build", action="store_const", const=THREADS,
                         help="only the build with ThreadSanitizer")
     parser.add_argument("--without", metavar="LABEL", action="append", default=[],
-                        help="leave out tests with this label; 'history' builds earlier releases")
+                        help="leave out tests with this label (tests/add_test.cmake); 'history' "
+                        "builds earlier releases")
     parser.add_argument("--jitter", metavar="MS", type=int, default=0,
                         help="pause fedcat at random for up to this long, to expose races")
     parser.add_argument("--list", action="store_true", help="print the names, and run nothing")
     options = parser.parse_args()
+    if options.jitter < 0:
+        parser.error("--jitter cannot be negative")
     if options.jitter and options.build:
         parser.error("--jitter preloads a library, which the sanitizers do not allow")
     return options

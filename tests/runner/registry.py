@@ -57,7 +57,8 @@ def parse_test(build: Build, description: dict[str, Any]) -> Test:
 
 def read_tests(build: Build) -> Tests:
     command = ["ctest", "--test-dir", build.folder, "--show-only=json-v1"]
-    text = subprocess.run(command, check=True, capture_output=True, text=True).stdout
+    # In a session of its own, so that a signal stops the runner in an orderly way.
+    text = subprocess.check_output(command, text=True, start_new_session=True)
     tests = [parse_test(build, it) for it in json.loads(text[text.index("{"):])["tests"]]
     return {test.name: test for test in tests}
 

@@ -59,6 +59,10 @@ class Run:
         """Configures the build folder, and returns the selected tests with their fixtures."""
         selection = self.selection
         registered = configure(self.scheduler.processes, build, selection.needs_benchmarks(build))
+        labels = {label for test in registered.values() for label in test.labels}
+        unknown = selection.without - labels - {"sanitized"}
+        if unknown and build is PLAIN:
+            raise UsageError(f"--without: no test has the label '{min(unknown)}'")
         chosen = selection.choose(build, registered)
         if not (chosen or selection.failed):
             raise UsageError("the options leave no test to run")
@@ -103,7 +107,7 @@ class Run:
         """Runs the selected tests of one build."""
         with self.counting_failed_steps():
             tests = self.start_checks(build, self.choose(build))
-            self.prepare_and_run(build, f"{len(tests)} tests", tests)
+            self.prepare_and_run(build, "the tests", tests)
 
     def prepare_sanitizers(self, prepared: dict[Build, Future[Tests]]) -> None:
         for build, future in prepared.items():
@@ -111,7 +115,7 @@ class Run:
             try:
                 with self.counting_failed_steps():
                     tests = self.choose(build)
-                    self.prepare(build, f"{len(tests)} tests", tests)
+                    self.prepare(build, "the tests", tests)
                     ready = tests
             finally:
                 future.set_result(ready)
@@ -130,10 +134,9 @@ class Run:
             others = {name: test for name, test in tests.items() if name not in default}
             self.prepare(PLAIN, "the default suite", default)
             self.in_background(self.prepare_sanitizers, prepared)
-            self.run(PLAIN, f"{len(default)} tests of the default suite", default)
+            self.run(PLAIN, "the default suite", default)
             with self.counting_failed_steps():
                 self.prepare(PLAIN, "the other tests", others)
-                self.in_background(self.run, PLAIN, f"{len(others)} other tests", others)
+                self.in_background(self.run, PLAIN, "the other tests", others)
             for build, future in prepared.items():
-                self.in_background(self.run, build, f"{len(future.result())} tests",
-                                   future.result())
+                self.in_background(self.run, build, "the tests", future.result())

@@ -22,6 +22,10 @@ JOBS_PER_CORE = 3  # tests with daemons, browsers or disks mostly wait
 NOT_INSTALLED = Path(__file__).resolve().with_name("not_installed")
 
 
+def log_of(test: Test) -> Path:
+    return Path(test.build.folder, "test-logs", f"{test.name}.log")
+
+
 class Scheduler:
     """`data` is the folder of public data, or empty."""
 
@@ -73,7 +77,7 @@ class Scheduler:
     def execute(self, test: Test, data: str) -> Finished:
         if not test.command:
             return Finished(1, "its program does not exist", 0, 0)
-        log = Path(test.build.folder, "test-logs", f"{test.name}.log")
+        log = log_of(test)
         log.parent.mkdir(exist_ok=True)
         environment = {**os.environ, **test.environment, "FEDCAT_TEST_DATA": data}
         if {"all", "nightly", "first"}.isdisjoint(test.labels):
@@ -93,14 +97,14 @@ class Scheduler:
             say(f"{self.ended:4}/{self.submitted:<4} {'FAILED' if own.failed else verdict:7} "
                 f"{finished.seconds:6.1f} s {finished.cpu_s:6.1f} s CPU  {test.title}")
             note_result(test, failed=bool(own.failed))
-        self.add(own)
+        self.add(own, f"The whole output is in {log_of(test)}")
         return not own.failed
 
-    def add(self, results: Results) -> None:
+    def add(self, results: Results, hint: str = "") -> None:
         """Counts results, and prints the failures among them."""
         with self.guard:
             self.results.add(results)
         if results.failed:
-            say(results.failures() + "\n")
+            say(f"{results.failures()}\n{hint}\n")
             if self.fail_fast:
                 self.processes.stopping.set()

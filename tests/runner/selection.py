@@ -1,5 +1,6 @@
 """Which of the registered tests the options ask for."""
 
+import os
 from dataclasses import dataclass, field
 
 from changes import changed_files, find_base, nearest_tests
@@ -66,8 +67,6 @@ class Selection:
 
 def lint_changed(base: str, files: list[str]) -> Test:
     labels = ["first", "packages:lint", "packages:script"]
-    if any(file.endswith((".c", ".h")) for file in files):
-        labels.append("target:fedcat")  # for the generated headers
     if any(file.endswith((".js", ".mjs", ".cjs", ".ts")) for file in files):
         labels.append("packages:node")
     return Test(LINT_CHANGED, PLAIN, ["tests/check-new", "--since", base, PLAIN.folder],
@@ -80,10 +79,12 @@ def lacking(tests: Tests, labels: set[str]) -> Tests:
 
 
 def named(name: str, registered: Tests, unwanted: set[str]) -> Tests:
-    """The test of this name, whatever its labels are, or else the wanted ones that contain it."""
+    """The test of this name, whatever its labels are, or else the wanted ones that contain it.
+    The name of a file stands for the tests nearest to it."""
     if name in registered:
         return {name: registered[name]}
-    found = {full: test for full, test in registered.items() if name in full}
+    near = nearest_tests([os.path.relpath(name)], registered) if os.path.isfile(name) else ()
+    found = {full: test for full, test in registered.items() if name in full or full in near}
     if not found:
         raise UsageError(f"no test has '{name}' in its name; see tests/run --nightly --list")
     return lacking(found, unwanted)

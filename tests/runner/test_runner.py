@@ -257,6 +257,8 @@ class Choices(Project):
                 self.assertEqual(self.lines("--changed")[-1],
                                  f"{len(tests) + 1} passed, 0 failed, 0 skipped")
                 self.git("reset", "--hard", "origin/main")
+        self.assertEqual(self.ran("tests/unit/store/kv/test_kv.c"), ["test_kv"])
+        self.assertIn("no test has the label 'lng'", self.lines("--without", "lng")[-1])
         self.assertIn("has no commit 'nowhere'", self.lines("--since", "nowhere")[-1])
 
 
