@@ -97,7 +97,7 @@ target_compile_options(fc_options INTERFACE
 if(FEDCAT_SANITIZE)
     target_compile_options(fc_options INTERFACE -fsanitize=address,undefined
                            -fno-sanitize-recover=all -fno-omit-frame-pointer -gline-tables-only)
-    # Relocating the sanitizers' tables would take a quarter of the time to start a program.
+    # Without PIE, a program need not relocate the sanitizers' large tables at each start.
     target_link_options(fc_options INTERFACE -fsanitize=address,undefined
                         $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:-no-pie>)
 elseif(FEDCAT_TSAN)
