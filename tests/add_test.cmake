@@ -30,7 +30,9 @@ function(fc_add_test name)
         set(test_COST 1)
     endif()
     if(FEDCAT_SANITIZE)
-        list(APPEND test_ENVIRONMENT FEDCAT_SANITIZED=1)
+        # The sanitizers guess the size of the thread-local data of a library that is loaded late.
+        # At some addresses they guess wrong, and the check for leaks then crashes.
+        list(APPEND test_ENVIRONMENT FEDCAT_SANITIZED=1 LSAN_OPTIONS=intercept_tls_get_addr=0)
     endif()
     list(APPEND test_ENVIRONMENT FEDCAT=$<TARGET_FILE:fedcat> FEDCAT_SIM=$<TARGET_FILE:fedcat-sim>)
     list(TRANSFORM test_NEEDS PREPEND target:)

@@ -117,10 +117,10 @@ is published 0
 grep -q "no longer knows the last event" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
 
 # v1 holds pointers: skipped with a line each (test_ces_pointers.sh fetches them)
-expect 3 fc b follow "$A/credentials-events" --once --json >"$SCRATCH/followed" 2>"$SCRATCH/err"
+expect 3 fc b follow "$A/credentials-events" --once --json >"$SCRATCH/followed" 2>"$SCRATCH/v1.log"
 is skipped 53
 is published 0
-grep -q "^fedcat follow: event .*: only references a credential" "$SCRATCH/err" || fail "$(head -n 3 "$SCRATCH/err")"
+grep -q "^fedcat follow: event .*: only references a credential" "$SCRATCH/v1.log" || fail "no reason is given"
 
 # what is none, and what is not there
 expect 2 fc b follow ftp://x.example/ --once 2>"$SCRATCH/err"
