@@ -18,6 +18,7 @@ from results import SKIP_STATUS, Results, asks_for_data
 from stages import say
 
 JOBS_PER_CORE = 3  # tests with daemons, browsers or disks mostly wait
+FIRST_TESTS_MAX = 16  # more than there are tests with the label `first`
 # Stand-ins that fail. The linter installs Node.js, but the default suite must work without it.
 NOT_INSTALLED = Path(__file__).resolve().with_name("not_installed")
 
@@ -35,6 +36,7 @@ class Scheduler:
         self.results = Results()
         self.processes = Processes()
         self.pool = ThreadPoolExecutor(jobs or JOBS_PER_CORE * len(os.sched_getaffinity(0)))
+        self.first_pool = ThreadPoolExecutor(FIRST_TESTS_MAX)  # so that no queue delays them
         self.guard = threading.Lock()  # of the results and of all the members below
         self.fixtures: dict[str, Future[bool]] = {}
         self.locks: dict[str, threading.Lock] = defaultdict(threading.Lock)
@@ -47,7 +49,8 @@ class Scheduler:
         with self.guard:
             for test in sorted(tests, key=lambda it: (not it.fixtures_set_up, -it.cost)):
                 required = [self.fixtures[name] for name in test.fixtures_required]
-                futures.append(self.pool.submit(self.run, test, required))
+                pool = self.first_pool if "first" in test.labels else self.pool
+                futures.append(pool.submit(self.run, test, required))
                 self.fixtures |= dict.fromkeys(test.fixtures_set_up, futures[-1])
             self.submitted += len(futures)
         return futures

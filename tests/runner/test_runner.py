@@ -160,6 +160,13 @@ class Failures(Project):
         self.add("one", "true", "LABELS target:fedcat")
         self.assertEqual(self.lines()[-1], "2 passed, 0 failed, 0 skipped")
 
+    def test_checks_do_not_queue_behind_other_tests(self) -> None:
+        for number in range(3 * len(os.sched_getaffinity(0))):
+            self.add(f"slow{number}", f"touch ../started; {await_file('checked')}")
+        self.write("node/install-packages", "cd build-gcc; " + await_file("started"))
+        self.add("lint_c", "touch ../checked", 'LABELS "first;packages:lint"')
+        self.assertIn(" 0 failed", self.lines()[-1])
+
     def test_a_failed_build_is_a_failure(self) -> None:
         self.write("node/build", '[ "$2" != fedcat ] || { echo "a.c: error"; exit 1; }')
         self.add("one", "true", "LABELS target:fedcat")
