@@ -158,7 +158,7 @@ struct filling {
     struct fc_buf head, items, frames, packed_items, packed_frames;
 };
 
-/* The receiver checks every content, so decompressing them here only protects this node: a peer
+/* The receiver checks every content, so checking them here only protects this node: a peer
  * hangs up on a damaged one, and stays away for a minute. That is rare, so contents are checked
  * only after a link has ended while it may have carried unchecked ones. */
 enum { IN_FLIGHT_S = 60, CHECKING_S = 3600 };

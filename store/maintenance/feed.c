@@ -38,8 +38,10 @@ static enum fc_err check_content(struct feed_check *check, struct fc_span key,
     case FC_CONTENT_PRESENT:
         if (content_holds(check, key, entry))
             return FC_OK;
+        verify->kind = FC_DAMAGE_IN_DOCUMENT;
         fc_verify_report(verify, "a stored document is damaged", check->participant,
                          &entry->key_hash, false);
+        verify->kind = FC_DAMAGE_IN_FEED;
         check->row.feed.missing += verify->repair ? 1 : 0;
         err = fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_CONTENT, key);
         return err == FC_OK ? fc_verify_fix(verify, FC_FIX_LOSE, FC_TABLE_ENTRY, key) : err;
@@ -281,6 +283,7 @@ enum fc_err fc_verify_feed(struct fc_verify *verify, const struct fc_replica_row
     struct fc_subtree root = {0};
     feed->entries = feed->bytes = feed->missing = 0;
     check.row.deletes = check.row.heads = 0;
+    verify->kind = FC_DAMAGE_IN_FEED;
     enum fc_err err = check_generation(&check);
     if (err == FC_OK)
         err = fc_verify_heads(verify, &check.row);

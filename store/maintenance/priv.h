@@ -9,8 +9,10 @@ struct fc_verify {
     struct fc_replica *replica;
     struct fc_txn *txn;
     bool repair;
+    bool skips_feeds;
     bool lost; /* nothing in it can be repaired */
     uint64_t damages;
+    enum fc_damage_kind kind; /* of what is being checked */
     struct fc_ledger *ledger; /* filled anew, every signature checked */
     struct fc_verify_progress at;
     uint32_t *generations; /* of the feeds held, ascending */

@@ -14,7 +14,10 @@
 void fc_verify_report(struct fc_verify *verify, const char *text, const struct fc_hash *participant,
                       const struct fc_hash *key_hash, bool whole)
 {
-    struct fc_damage damage = {.text = text, .repaired = verify->repair && whole};
+    struct fc_damage damage = {.text = text,
+                               .repaired = verify->repair && whole,
+                               .kind = verify->kind,
+                               .needs_peer = !whole};
     if (participant)
         damage.participant = *participant;
     if (key_hash)

@@ -6,6 +6,7 @@
 #include "store/core/replica/tables.h"
 #include "store/maintenance/priv.h"
 #include "store/maintenance/repair_steps.h"
+#include "store/maintenance/slow_check.h"
 
 /* -- records ----------------------------------------------------------------------------------- */
 
@@ -212,6 +213,7 @@ static enum fc_err check_index(struct fc_verify *verify)
     enum fc_err err = FC_OBSERVE(verify->replica, check);
     if (err != FC_E_CORRUPT)
         return err;
+    verify->kind = FC_DAMAGE_IN_INDEX;
     fc_verify_report(verify, FC_DAMAGE_INDEX, NULL, NULL, true);
     return FC_OK;
 }
@@ -320,6 +322,7 @@ static enum fc_err check_head_arrived(void *ctx, const struct fc_replica_row *ro
 static enum fc_err verify_arrivals(struct fc_verify *verify)
 {
     const struct fc_span all = {0};
+    verify->kind = FC_DAMAGE_IN_ARRIVALS;
     enum fc_err err = fc_verify_scan(verify, FC_TABLE_ARRIVAL, all, check_arrival, verify);
     if (err == FC_OK)
         err = fc_verify_apply_fixes(verify, NULL);
@@ -344,7 +347,7 @@ static enum fc_err verify_all(struct fc_verify *verify)
     }
     if (err == FC_OK)
         err = check_what_is_no_feeds(verify);
-    if (err == FC_OK)
+    if (err == FC_OK && !verify->skips_feeds)
         err = fc_replica_rows_each(verify->replica, check_feed, verify);
     if (err == FC_OK)
         err = verify_arrivals(verify);
@@ -432,6 +435,14 @@ enum fc_err fc_replica_verify(struct fc_replica *replica, bool repair,
 {
     struct fc_verify verify = {
         .replica = replica, .repair = repair, .found = found, .progress = progress, .ctx = ctx};
+    return go_through(&verify, FC_VERIFY_ALL, NULL);
+}
+
+enum fc_err fc_replica_verify_besides_feeds(struct fc_replica *replica,
+                                            void (*found)(void *ctx, const struct fc_damage *damage),
+                                            void *ctx)
+{
+    struct fc_verify verify = {.replica = replica, .skips_feeds = true, .found = found, .ctx = ctx};
     return go_through(&verify, FC_VERIFY_ALL, NULL);
 }
 

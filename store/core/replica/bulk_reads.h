@@ -25,8 +25,8 @@ FC_MUST_USE enum fc_err fc_replica_arrivals_of(
     enum fc_err (*each)(void *ctx, const struct fc_arrival *arrival), void *ctx);
 
 /* Reads a block of a feed's entries like fc_replica_read_packed, with the same arguments. That
- * function decompresses each document in order to leave out damaged ones. This one skips that
- * check. */
+ * function checks each document in order to leave out damaged ones. This one skips that check,
+ * unless some document is known to be damaged. */
 FC_MUST_USE enum fc_err fc_replica_read_unchecked(struct fc_replica *replica,
                                                   const struct fc_hash *participant,
                                                   fc_version since, struct fc_resume *at,

@@ -7,10 +7,12 @@
 /* -- one entry --------------------------------------------------------------------------------- */
 
 /* How frames go to the peer: opened, for blocks that are compressed as a whole, or as they are
- * kept. One that does not open is damaged here: the entry goes without its content. */
+ * kept. If one is found to be damaged here, the entry goes without its content. */
 struct packing {
-    struct fc_codec *codec; /* NULL: as they are, whatever that is */
-    struct fc_buf *opened;  /* NULL: they go opened */
+    struct fc_codec *codec; /* NULL: they go as they are kept */
+    /* If set, each is checked against its commitment first, and damage is reported there. */
+    struct fc_replica *checker;
+    const struct fc_hash *participant;
 };
 
 /* What a peer is given of one feed, and where that stands. */
@@ -29,18 +31,15 @@ static bool full(const struct reader *reader)
     return reader->items->len + reader->frames->len >= reader->len_max;
 }
 
-static void append_frame(const struct packing *packing, struct fc_span frame, size_t size,
-                         struct fc_buf *frames)
+static void append_frame(const struct packing *packing, struct fc_span frame,
+                         const struct fc_entry *entry, struct fc_buf *frames)
 {
-    enum fc_err err = FC_OK;
-    if (packing->opened)
-        fc_buf_clear(packing->opened);
-    if (packing->codec)
-        err = fc_content_open(packing->codec, frame, size,
-                              packing->opened ? packing->opened : frames);
-    if (err == FC_OK && (packing->opened || !packing->codec))
+    if (packing->checker && fc_damage_is_in_frame(packing->checker, entry, frame))
+        fc_damage_report(packing->checker,
+                         &(struct fc_entry_id){*packing->participant, entry->key_hash});
+    else if (!packing->codec)
         fc_buf_append(frames, frame.data, frame.len);
-    if (err == FC_E_NOMEM)
+    else if (fc_content_open(packing->codec, frame, entry->size, frames) == FC_E_NOMEM)
         frames->failed = true;
 }
 
@@ -60,7 +59,7 @@ static enum fc_err append_entry(struct fc_txn *txn, const struct packing *packin
         return err;
     if (frame.len > 0 && frames->len + frame.len <= frames_max) {
         size_t start = frames->len;
-        append_frame(packing, frame, entry->size, frames);
+        append_frame(packing, frame, entry, frames);
         item.frame_len = (uint32_t)(frames->len - start);
         item.has_content = item.frame_len > 0;
         if (item.has_content)
@@ -192,9 +191,11 @@ static enum fc_err read_changes(struct fc_replica *replica, const struct fc_hash
         err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
+    /* Simulated replicas have no disks to damage them. */
+    bool checks = form == CHECKED || replica->damaged.len > 0 || (form == OPENED && !replica->shared);
     struct reader reader = {
         .txn = read.txn,
-        .packing = {form == UNCHECKED ? NULL : codec, form == CHECKED ? &replica->plain : NULL},
+        .packing = {form == OPENED ? codec : NULL, checks ? replica : NULL, participant},
         .feed = &row.feed,
         .since = since,
         .at = at,
@@ -281,9 +282,7 @@ enum fc_err fc_replica_count_changes(struct fc_replica *replica, const struct fc
 
 /* -- a walk ------------------------------------------------------------------------------------ */
 
-static const struct packing as_kept;
-
-static enum fc_err read_bucket(struct fc_txn *txn, uint32_t generation,
+static enum fc_err read_bucket(struct fc_txn *txn, const struct packing *as_kept, uint32_t generation,
                                const struct fc_prefix *prefix, struct fc_buf *items,
                                struct fc_buf *frames)
 {
@@ -298,7 +297,7 @@ static enum fc_err read_bucket(struct fc_txn *txn, uint32_t generation,
         if (!fc_prefix_covers(prefix, &key_hash))
             break;
         if (fc_entry_parse(&key_hash, scan.value, &entry) == FC_OK)
-            scan.err = append_entry(txn, &as_kept, generation, &entry, frames_max, items, frames);
+            scan.err = append_entry(txn, as_kept, generation, &entry, frames_max, items, frames);
     }
     return fc_kv_scan_end(&scan);
 }
@@ -337,6 +336,7 @@ enum fc_err fc_replica_read_walk(struct fc_replica *replica, const struct fc_has
     struct fc_replica_read read;
     struct fc_subtree self, children[16];
     bool inner = false;
+    const struct packing as_kept = {NULL, replica->shared ? NULL : replica, participant};
     uint32_t generation = row.feed.generation;
     err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
@@ -345,7 +345,7 @@ enum fc_err fc_replica_read_walk(struct fc_replica *replica, const struct fc_has
     if (err == FC_OK && inner)
         err = read_nodes(read.txn, generation, prefix, children, nodes);
     else if (err == FC_OK)
-        err = read_bucket(read.txn, generation, prefix, items, frames);
+        err = read_bucket(read.txn, &as_kept, generation, prefix, items, frames);
     fc_replica_read_end(&read);
     return err;
 }

@@ -230,6 +230,8 @@ enum fc_err fc_replica_content(struct fc_replica *replica, const struct fc_hash 
     }
     if (err != FC_OK && !out->failed)
         out->len = start;
+    if (err == FC_E_CORRUPT)
+        fc_damage_report(replica, &(struct fc_entry_id){*participant, *key_hash});
     fc_replica_read_end(&read);
     return err;
 }
@@ -245,6 +247,10 @@ enum fc_err fc_replica_content_frame(struct fc_replica *replica, const struct fc
     if (err != FC_OK)
         return err;
     err = frame_of(replica, read.txn, participant, key_hash, &entry, &frame);
+    if (err == FC_OK && replica->damaged.len > 0 && fc_damage_is_in_frame(replica, &entry, frame)) {
+        fc_damage_report(replica, &(struct fc_entry_id){*participant, *key_hash});
+        err = FC_E_MISSING;
+    }
     if (err == FC_OK) {
         size_t start = hold->len;
         fc_buf_append(hold, frame.data, frame.len);
@@ -271,8 +277,13 @@ enum fc_err fc_replica_put_content(struct fc_replica *replica, const struct fc_h
     enum fc_err err = fc_replica_row_get(replica, participant, &next);
     if (err == FC_OK)
         err = fc_entry_get(replica->txn, next.feed.generation, &content->key_hash, &hold, &entry);
+    if (err == FC_OK && entry.state == FC_CONTENT_PRESENT) {
+        err = fc_damaged_documents_replace(replica, &next.feed, entry, content);
+        fc_buf_finish(&hold);
+        return err;
+    }
     if (err == FC_OK && entry.state != FC_CONTENT_MISSING)
-        err = entry.state == FC_CONTENT_PRESENT ? FC_E_KNOWN : FC_E_WITHHELD;
+        err = FC_E_WITHHELD;
     if (err == FC_OK)
         err = fc_replica_content_check(replica, content, entry.size, &entry.commitment, &frame);
     if (err == FC_OK) {
@@ -383,6 +394,7 @@ enum fc_err fc_replica_wanted(struct fc_replica *replica, struct fc_want *out, u
     *count = 0;
     if (max == 0)
         return FC_OK;
+    *count = fc_damaged_documents_wanted(replica, out, (max + 1) / 2);
     struct fc_missing_key at = {.b = {'M'}}, end;
     memcpy(at.b + 1, replica->rove, sizeof replica->rove);
     end = at;

@@ -202,6 +202,7 @@ enum fc_err fc_reader_open(struct fc_readers *readers, struct fc_reader **out)
     reader->replica.budget = readers->replica->derived ? NULL : readers->replica->budget;
     reader->replica.derived = readers->replica->derived;
     reader->replica.verifier = fc_verifier_plain();
+    reader->replica.damage_listener = readers->replica->damage_listener;
     reader->replica.observer = readers->replica->observer;
     err = FC_OBSERVE(&reader->replica, open);
     if (err != FC_OK) {

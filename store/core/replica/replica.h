@@ -246,12 +246,12 @@ FC_MUST_USE enum fc_err fc_replica_content_frame(struct fc_replica *replica,
                                                  const struct fc_hash *participant,
                                                  const struct fc_hash *key_hash,
                                                  struct fc_buf *hold, struct fc_content *out);
-/* [w] A content that was missing. FC_E_KNOWN; FC_E_MISSING no such entry; FC_E_SIGNATURE when it
+/* [w] A content that was missing, or is damaged (damage.h). FC_E_KNOWN; FC_E_MISSING no such entry; FC_E_SIGNATURE when it
  * does not match the commitment; FC_E_WITHHELD. */
 FC_MUST_USE enum fc_err fc_replica_put_content(struct fc_replica *replica,
                                                const struct fc_hash *participant,
                                                const struct fc_content *content);
-/* Up to `max` keys of entries whose content is missing, over all feeds from a roving place. */
+/* Up to `max` keys of entries whose content is missing or damaged, over all feeds from a roving place. */
 struct fc_want {
     struct fc_hash participant;
     struct fc_hash key_hash;
@@ -393,11 +393,20 @@ bool fc_replica_has_dropped(struct fc_replica *replica);
  * missing, damaged rows go and the feed is marked to be loaded again, so that peers fill them in;
  * the search index is stale then (fc_replica_reindex). FC_OK: it ran through; the answer is whether
  * `found` was called. */
+enum fc_damage_kind {
+    FC_DAMAGE_ELSEWHERE, /* records, pages, or rows that belong to no feed */
+    FC_DAMAGE_IN_DOCUMENT,
+    FC_DAMAGE_IN_FEED,
+    FC_DAMAGE_IN_ARRIVALS,
+    FC_DAMAGE_IN_INDEX,
+};
 struct fc_damage {
     const char *text;
     struct fc_hash participant;
     struct fc_hash key_hash;
     bool repaired; /* nothing to fetch */
+    enum fc_damage_kind kind;
+    bool needs_peer; /* a repair leaves something to fetch */
 };
 struct fc_verify_progress {
     uint64_t done, total; /* entries */

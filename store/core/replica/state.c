@@ -94,6 +94,7 @@ void fc_replica_finish(struct fc_replica *replica)
     fc_replica_guest_destroy(&replica->worker_pool);
     if (replica->observer)
         replica->observer->close(replica);
+    fc_buf_finish(&replica->damaged);
     fc_buf_finish(&replica->head_list);
     fc_buf_finish(&replica->row);
     fc_buf_finish(&replica->old);

@@ -9,6 +9,7 @@
 #define FC_STORE_CORE_REPLICA_STATE_H
 
 #include "store/core/memo/memo.h"
+#include "store/core/replica/damage.h"
 #include "store/core/replica/feed_row.h"
 #include "store/core/replica/observer.h"
 #include "store/core/replica/removals.h"
@@ -77,10 +78,13 @@ struct fc_replica {
     /* The position at which fc_replica_wanted resumes its scan for missing documents: a generation
      * (4 bytes) and a key hash (32). */
     uint8_t rove[36];
-    struct fc_removals removals; /* whether deleted data awaits scrubbing */
-    struct fc_load *loads;       /* linked list of the catch-ups in progress */
-    bool saved_load_ended;       /* the next commit must erase a load's saved progress */
-    struct fc_readers *readers;  /* notified of every commit; may be NULL */
+    struct fc_damage_listener damage_listener;
+    struct fc_buf damaged;                /* the documents that are known to be (damage.c) */
+    size_t damaged_turn, damaged_reviews; /* which of them are requested and read next */
+    struct fc_removals removals;          /* whether deleted data awaits scrubbing */
+    struct fc_load *loads;                /* linked list of the catch-ups in progress */
+    bool saved_load_ended;                /* the next commit must erase a load's saved progress */
+    struct fc_readers *readers;           /* notified of every commit; may be NULL */
 
     /* The callbacks that maintain the search index, or NULL. This never changes. */
     const struct fc_replica_observer *observer;
