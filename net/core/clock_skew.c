@@ -3,6 +3,26 @@
 #include "net/session/session.h"
 #include "store/core/replica/checkpoint.h"
 
+int64_t fc_clock_offset_ms(uint64_t now_us, uint64_t wall_ms)
+{
+    return (int64_t)wall_ms - (int64_t)(now_us / 1000);
+}
+
+bool fc_clock_has_jumped(int64_t before_ms, int64_t after_ms)
+{
+    return after_ms - before_ms >= FC_CLOCK_JUMP_MS || before_ms - after_ms >= FC_CLOCK_JUMP_MS;
+}
+
+/* A running node signs a checkpoint at least every 1.25 intervals, so a time counts as old after
+ * two. FC_SKEW_MS is the tolerated difference between clocks. */
+uint64_t fc_clock_old_after_ms(const struct fc_ledger *ledger, uint64_t min_interval_ms)
+{
+    const uint64_t interval_ms = fc_checkpoint_interval_ms(
+        fc_ledger_node_count(ledger),
+        min_interval_ms > FC_CHECKPOINT_LEAST_MS ? min_interval_ms : FC_CHECKPOINT_LEAST_MS);
+    return (2 * interval_ms) + FC_SKEW_MS;
+}
+
 /* The two latest times signed by different operators, the latest first. Unused items are zero. */
 struct latest_two {
     struct {
@@ -30,15 +50,13 @@ struct peer_times {
     bool has_current;                /* some peer signed at about this clock's time */
 };
 
-/* Classifies a signed time as in the future, old or current. FC_SKEW_MS is the tolerated difference
- * between clocks. A running node signs a checkpoint at least every 1.25 intervals, so a time counts
- * as old after two intervals. */
+/* Classifies a signed time as in the future, old or current. */
 static void classify_time(struct peer_times *times, const struct fc_hash *signer, uint64_t time_ms,
-                          uint64_t wall_ms, uint64_t interval_ms)
+                          uint64_t wall_ms, uint64_t old_after_ms)
 {
     if (time_ms > wall_ms + FC_SKEW_MS)
         add_to_latest(&times->after, signer, time_ms);
-    else if (time_ms + 2 * interval_ms + FC_SKEW_MS < wall_ms)
+    else if (time_ms + old_after_ms < wall_ms)
         add_to_latest(&times->before, signer, time_ms);
     else
         times->has_current = true;
@@ -49,9 +67,7 @@ static void collect_peer_times(struct fc_core *core, uint64_t min_interval_ms, u
                                struct peer_times *times)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
-    uint64_t interval_ms = fc_checkpoint_interval_ms(
-        fc_ledger_node_count(ledger),
-        min_interval_ms > FC_CHECKPOINT_LEAST_MS ? min_interval_ms : FC_CHECKPOINT_LEAST_MS);
+    const uint64_t old_after_ms = fc_clock_old_after_ms(ledger, min_interval_ms);
     struct fc_node self = {0};
     if (fc_ledger_node(ledger, &core->config.node_key, &self) != FC_OK)
         self.participant = (struct fc_hash){{0}};
@@ -74,16 +90,8 @@ static void collect_peer_times(struct fc_core *core, uint64_t min_interval_ms, u
         if (fc_replica_feed(core->config.replica, &checkpoint->participant, &feed) == FC_OK &&
             feed.time_ms > time_ms)
             time_ms = feed.time_ms;
-        classify_time(times, &checkpoint->participant, time_ms, wall_ms, interval_ms);
+        classify_time(times, &checkpoint->participant, time_ms, wall_ms, old_after_ms);
     }
-}
-
-/* A clock that was found right (`believed`) is trusted until it jumps, which shows as a change in
- * its offset from the monotonic clock. */
-static bool is_still_trusted(const struct fc_clock_watch *watch, int64_t offset_ms)
-{
-    int64_t jumped_ms = offset_ms - watch->offset_ms;
-    return watch->believed && jumped_ms < FC_SKEW_MS / 2 && jumped_ms > -FC_SKEW_MS / 2;
 }
 
 /* Handles the case that the peers' times look old. The first call notes in `watch` when this was
@@ -114,9 +122,10 @@ void fc_core_clock(struct fc_core *core, uint64_t min_interval_ms, uint64_t now_
 {
     struct peer_times times = {0};
     struct fc_clock_watch *watch = &core->clock;
-    int64_t offset_ms = (int64_t)wall_ms - (int64_t)(now_us / 1000);
+    int64_t offset_ms = fc_clock_offset_ms(now_us, wall_ms);
     *out = (struct fc_core_clock){.view = FC_CLOCK_GOOD};
-    if (is_still_trusted(watch, offset_ms))
+    /* A clock that was found right is trusted until it jumps. */
+    if (watch->believed && !fc_clock_has_jumped(watch->offset_ms, offset_ms))
         return;
 
     collect_peer_times(core, min_interval_ms, wall_ms, &times);

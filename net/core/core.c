@@ -3,6 +3,8 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "net/core/branch_check.h"
+#include "net/core/clock_exchange.h"
 #include "net/core/hub_failure_detector.h"
 #include "net/core/internal.h"
 #include "net/core/ping.h"
@@ -38,6 +40,7 @@ static void on_session_closed(struct fc_core *core, struct fc_session *session, 
         peer->cursor_index = fc_pending_cursor(session);
     }
     fc_catchup_closed(core, session);
+    fc_branch_check_closed(core, session);
     fc_want_closed(core, session);
     fc_serve_closed(core, session);
     if (peer && peer->session == session) {
@@ -139,6 +142,7 @@ void fc_core_destroy(struct fc_core *core)
     for (uint32_t i = 0; i < core->session_count; i++)
         core->sessions[i]->state = FC_SESSION_CLOSED; /* nothing is sent any more */
     fc_catchup_reset(core);
+    fc_branch_check_destroy(core);
     for (uint32_t i = 0; i < core->session_count; i++)
         free_session(core->sessions[i]);
     for (uint32_t i = 0; i < core->peer_count; i++)
@@ -304,6 +308,7 @@ static void run(struct fc_core *core)
 {
     for (int rounds = 0; core->membership_changed && core->err == FC_OK && rounds < 8; rounds++)
         on_membership(core);
+    fc_clock_exchange_run(core);
     fc_retry_due(core);
     fc_witness_run(core);
     if (core->view_ops->deadline_us(core->view) <= core->now_us)
@@ -311,6 +316,7 @@ static void run(struct fc_core *core)
     if (core->spread_ops->deadline_us(core->spread) <= core->now_us)
         core->spread_ops->on_tick(core->spread, core->now_us);
     fc_survey_run(core);
+    fc_branch_check_run(core);
     if (core->err == FC_OK)
         fc_sync_run(core);
     if (core->err == FC_OK)
@@ -339,6 +345,7 @@ static uint64_t find_deadline_us(struct fc_core *core)
     at_us = fc_earlier(at_us, fc_want_deadline_us(core));
     at_us = fc_earlier(at_us, fc_witness_deadline_us(core));
     at_us = fc_earlier(at_us, fc_survey_deadline_us(core));
+    at_us = fc_earlier(at_us, fc_branch_check_deadline_us(core));
     if (core->session_count != 0)
         at_us = fc_earlier(at_us, core->audit_at_us);
     if (core->tidy_due)
@@ -360,6 +367,7 @@ enum fc_err fc_core_step(struct fc_core *core, const struct fc_event *event,
     if (event->now_us > core->now_us)
         core->now_us = event->now_us;
     core->wall_ms = event->wall_ms;
+    fc_clock_exchange_watch(core, event->now_us, event->wall_ms);
     fc_state_note(core);
     on_event(core, event);
     if (core->err == FC_OK)

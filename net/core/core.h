@@ -114,7 +114,7 @@ struct fc_core_clock { /* what others' signatures say of it: net/core/clock_skew
 struct fc_core_status {
     uint32_t open, dialling;
     uint32_t in_sync_with; /* open peers this node is in sync with; 0 without its pinned charter */
-    uint32_t current_with; /* the same, apart from the feeds that wait for disk space */
+    uint32_t current_with; /* the same, apart from feeds that wait for disk space or their date */
     uint32_t feeds_waiting; /* for disk space */
     uint64_t synced_ms;    /* last moment in sync with anyone */
     uint32_t refusing;     /* members that have refused this node since one last accepted it */
@@ -122,11 +122,16 @@ struct fc_core_status {
     uint64_t contents_wanted;
     uint64_t deltas_in, deltas_duplicate, deltas_refused;
     uint64_t rollbacks; /* times that a recovery or a freeze made it give up versions of a feed */
+    /* Long-open links that a peer closed in favour of another one with this node's key. */
+    uint64_t replaced_links;
     struct fc_core_audit audit;
     uint64_t witnessed, witnessed_ms; /* checkpoints of others that agreed; the time of the last */
     uint64_t changed_us;              /* when the replica last changed, on the monotonic clock */
 };
 void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out);
+/* Calls `each` for every peer's heads that wait because they are dated in the future. */
+void fc_core_future_heads(const struct fc_core *core,
+                          void (*each)(void *ctx, const struct fc_head *head), void *ctx);
 /* The entries of the feeds that are still to be caught up, by their signed heads, at the peer that
  * has the most. */
 uint64_t fc_core_entries_announced(const struct fc_core *core);

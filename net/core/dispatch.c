@@ -1,6 +1,8 @@
 /* Decodes a peer's messages, applies its rate limits, and passes each message to its handler. */
 #include "net/core/internal.h"
 
+#include "net/core/branch_check.h"
+#include "net/core/clock_exchange.h"
 #include "net/core/ping.h"
 #include "net/exchange/catchup.h"
 #include "net/exchange/compare.h"
@@ -66,6 +68,9 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
     case FC_WIRE_PONG:
         fc_ping_pong(core, session, &message->ping);
         break;
+    case FC_WIRE_CLOCK:
+        fc_clock_exchange_receive(core, session, &message->clock);
+        break;
     case FC_WIRE_SYNC:
     case FC_WIRE_FETCH:
     case FC_WIRE_WALK:
@@ -102,6 +107,7 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
         break;
     case FC_WIRE_NODES:
         fc_catchup_nodes(core, session, &message->nodes);
+        fc_branch_check_nodes(core, session, &message->nodes);
         break;
     case FC_WIRE_CONTENTS:
         fc_want_contents(core, session, &message->contents);
@@ -194,9 +200,9 @@ static bool acknowledges_blocks(const struct fc_session *session, const struct f
 static bool is_denied_to_unproven(const struct fc_session *session, enum fc_wire_kind kind)
 {
     static const enum fc_wire_kind harmless[] = {
-        FC_WIRE_HELLO, FC_WIRE_GOODBYE, FC_WIRE_CHARTERS, FC_WIRE_PING,    FC_WIRE_PONG,
-        FC_WIRE_PAGE,  FC_WIRE_SKETCH,  FC_WIRE_RECORDS,  FC_WIRE_RECORD,  FC_WIRE_DELTA,
-        FC_WIRE_BLOCK, FC_WIRE_NODES,   FC_WIRE_CONTENTS, FC_WIRE_ANNOUNCE};
+        FC_WIRE_HELLO, FC_WIRE_GOODBYE, FC_WIRE_CHARTERS, FC_WIRE_PING,     FC_WIRE_PONG,
+        FC_WIRE_PAGE,  FC_WIRE_SKETCH,  FC_WIRE_RECORDS,  FC_WIRE_RECORD,   FC_WIRE_DELTA,
+        FC_WIRE_BLOCK, FC_WIRE_NODES,   FC_WIRE_CONTENTS, FC_WIRE_ANNOUNCE, FC_WIRE_CLOCK};
     if (!session->unproven)
         return false;
     for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++)

@@ -1,5 +1,6 @@
 #include "net/core/internal.h"
 
+#include "net/core/clock_exchange.h"
 #include "net/core/hub_failure_detector.h"
 #include "net/exchange/accept.h"
 #include "net/exchange/sync.h"
@@ -44,6 +45,7 @@ void fc_greet_member(struct fc_core *core, struct fc_session *session)
     fc_effects_log(core->effects, FC_LOG_INFO, "peer %s: session open",
                    fc_short_key(&session->key).text);
     fc_listed_note(core, &session->key, FC_BOOTSTRAP_CONNECTED);
+    fc_clock_exchange_open(core, session);
     core->view_ops->on_open(core->view, &session->key, session->inbound, core->now_us);
 }
 
@@ -66,7 +68,7 @@ static void send_hello(struct fc_core *core, struct fc_session *session)
     struct fc_node self;
 
     hello->version_min = FC_WIRE_VERSION;
-    hello->version_max = FC_WIRE_VERSION_REST;
+    hello->version_max = FC_WIRE_VERSION_CLOCK;
     hello->federation = fc_replica_federation(core->config.replica);
     if (charter) {
         hello->charter_version = charter->charter.version;
@@ -117,6 +119,7 @@ void fc_greet_link_up(struct fc_core *core, const struct fc_event *event)
         return;
     session->peer = peer;
     core->peers_changed = true;
+    core->inbound_links += event->inbound;
     peer->used_us = core->now_us;
     struct fc_session *old = peer->session;
     if (!fc_core_admits(core, &event->key)) {
@@ -219,7 +222,7 @@ static bool acceptable(struct fc_core *core, struct fc_session *session,
     struct fc_hash federation = fc_replica_federation(core->config.replica);
     if (session->state != FC_SESSION_GREETING || session->greeted)
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "a second hello");
-    else if (hello->version_min > FC_WIRE_VERSION_REST || hello->version_max < FC_WIRE_VERSION)
+    else if (hello->version_min > FC_WIRE_VERSION_CLOCK || hello->version_max < FC_WIRE_VERSION)
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "no protocol version in common");
     else if (!fc_hash_eq(&hello->federation, &federation))
         fc_session_close(core, session, FC_GOODBYE_FEDERATION, "belongs to another federation");
@@ -236,6 +239,7 @@ void fc_greet_hello(struct fc_core *core, struct fc_session *session,
         return;
     session->greeted = true;
     session->serves_rest = hello->version_max >= FC_WIRE_VERSION_REST;
+    session->clock.is_supported = hello->version_max >= FC_WIRE_VERSION_CLOCK;
     session->charter_version = hello->charter_version;
     session->charter = hello->charter;
     session->hello_epoch = hello->epoch;
@@ -290,6 +294,9 @@ void fc_greet_goodbye(struct fc_core *core, struct fc_session *session,
     fc_listed_peer_closed(core, &session->key, (enum fc_goodbye)goodbye->code);
     if (goodbye->code == FC_GOODBYE_MEMBER)
         fc_refusals_add(core, &session->key);
+    /* When both ends dial at once, the spare link is closed sooner than this. */
+    core->replaced_links += duplicate && session->state == FC_SESSION_OPEN &&
+                            core->now_us - session->opened_us >= 3 * FC_SECOND_US;
     session->replaced = duplicate;
     fc_effects_close(core->effects, session->link);
     fc_session_lost(core, session);

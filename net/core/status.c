@@ -38,6 +38,11 @@ static enum fc_peer_state state_of(const struct fc_session *session)
     return session->unproven ? FC_PEER_GREETING : FC_PEER_OPEN;
 }
 
+static bool is_in_sync(const struct fc_session *session)
+{
+    return fc_cursor_is_synced(session) && !fc_cursor_has_future_heads(session);
+}
+
 static void describe(const struct fc_session *session, struct fc_peer_info *out)
 {
     const struct fc_sync *sync = &session->sync;
@@ -45,7 +50,7 @@ static void describe(const struct fc_session *session, struct fc_peer_info *out)
     out->state = state_of(session);
     out->inbound = session->inbound;
     out->active = session->active && !session->leaving;
-    out->in_sync = !session->unproven && fc_cursor_is_synced(session);
+    out->in_sync = !session->unproven && is_in_sync(session);
     out->behind =
         (sync->index > sync->reached ? sync->index - sync->reached : 0) + session->pending_count;
     out->synced_ms = session->synced_ms;
@@ -96,6 +101,7 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
                                    .deltas_duplicate = core->deltas_duplicate,
                                    .deltas_refused = core->deltas_refused,
                                    .rollbacks = core->rollbacks,
+                                   .replaced_links = core->replaced_links,
                                    .audit = core->audit,
                                    .witnessed = core->witness.agreed,
                                    .witnessed_ms = core->witness.agreed_ms,
@@ -104,7 +110,7 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
         if (core->sessions[i]->unproven)
             continue;
         out->open += core->sessions[i]->state == FC_SESSION_OPEN;
-        out->in_sync_with += fc_cursor_is_synced(core->sessions[i]);
+        out->in_sync_with += is_in_sync(core->sessions[i]);
         out->current_with += fc_cursor_has_all_that_fits(core, core->sessions[i]);
     }
     if (fc_replica_lacks_pinned_charter(core->config.replica))
@@ -116,6 +122,21 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
         out->loading += core->loads[i].used;
     if (fc_replica_missing(core->config.replica, &out->contents_wanted) != FC_OK)
         out->contents_wanted = 0;
+}
+
+void fc_core_future_heads(const struct fc_core *core,
+                          void (*each)(void *ctx, const struct fc_head *head), void *ctx)
+{
+    for (uint32_t i = 0; i < core->session_count; i++) {
+        for (uint32_t j = 0; j < core->sessions[i]->pending_count; j++) {
+            const struct fc_pending *pending = &core->sessions[i]->pending[j];
+            struct fc_record record;
+            struct fc_head head;
+            if (pending->wait == FC_WAIT_TIME && fc_record_parse(pending->bytes, &record) == FC_OK &&
+                fc_head_parse(&record, &head) == FC_OK)
+                each(ctx, &head);
+        }
+    }
 }
 
 static uint64_t entries_of(const struct fc_pending *pending)

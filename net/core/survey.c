@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/core/clock_votes.h"
 #include "net/session/cursor.h"
 #include "net/session/listed_peers.h"
 #include "net/session/peer.h"
@@ -95,9 +96,12 @@ static void choose_nodes(struct fc_core *core, struct fc_survey *survey)
                 survey->nodes[i].state = before.nodes[j].state;
 }
 
-/* Whether the peer has sent a head whose feed this node has yet to fetch. */
-static bool has_newer_heads(const struct fc_session *session)
+/* Whether the peer has sent a head whose feed this node has yet to fetch. A head that is dated in
+ * the future counts only if it may be this node's clock that is behind. */
+static bool has_newer_heads(struct fc_core *core, const struct fc_session *session)
 {
+    if (fc_cursor_has_future_heads(session) && fc_clock_peer_is_ahead(core, session))
+        return true;
     for (uint32_t i = 0; i < session->pending_count; i++)
         if (session->pending[i].wait == FC_WAIT_LOAD)
             return true;
@@ -117,11 +121,11 @@ static void poll_node(struct fc_core *core, struct fc_survey_node *node, bool as
      * had has arrived. No answer counts while a pinned charter is missing here, because the
      * governors in force may then be retired ones. Without a new answer, only the states SILENT and
      * ASKED can change. */
-    if (session && session->sync.compared_us >= survey->begun_us && fc_cursor_is_synced(session) &&
-        !fc_replica_lacks_pinned_charter(core->config.replica))
-        node->state = session->sync.is_current ? FC_SURVEY_CURRENT : FC_SURVEY_BEHIND;
-    else if (session && has_newer_heads(session))
+    if (session && has_newer_heads(core, session))
         node->state = FC_SURVEY_AHEAD;
+    else if (session && session->sync.compared_us >= survey->begun_us &&
+             fc_cursor_is_synced(session) && !fc_replica_lacks_pinned_charter(core->config.replica))
+        node->state = session->sync.is_current ? FC_SURVEY_CURRENT : FC_SURVEY_BEHIND;
     else if (node->state <= FC_SURVEY_ASKED)
         node->state = may_answer ? FC_SURVEY_ASKED : FC_SURVEY_SILENT;
 

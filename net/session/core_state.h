@@ -18,6 +18,7 @@
 enum { FC_SECOND_US = 1000000 };
 
 struct fc_backoff;      /* net/exchange/catchup.h */
+struct fc_branch_check; /* net/core/branch_check.c */
 struct fc_catchup;      /* net/exchange/catchup.h */
 struct fc_doubt;        /* net/exchange/witness.h */
 struct fc_peer;         /* net/session/peer.h */
@@ -88,6 +89,19 @@ struct fc_core {
         bool believed;
         int64_t offset_ms; /* to the monotonic clock, when it was */
     } clock;
+    struct fc_clock_jumps { /* net/core/clock_exchange.h */
+        bool has_offset, is_untold;
+        int64_t offset_ms; /* to the monotonic clock, at the start or the last jump */
+        uint64_t count;
+    } jumps;
+    struct fc_caught_up { /* the peers that it has caught up with since then */
+        uint32_t count;   /* at most 2 */
+        struct fc_key first;
+        uint64_t first_us;
+    } caught_up;
+    uint64_t inbound_links;         /* that came up */
+    uint64_t replaced_links;        /* see struct fc_core_status */
+    struct fc_branch_check *branch; /* net/core/branch_check.h; NULL: none is running */
 
     struct fc_catchup *loads; /* FC_LOADS_MAX, made when first needed */
     uint32_t load_count;

@@ -7,10 +7,11 @@
 enum { ROWS_READ_AGAIN_MAX = 32 }; /* above that, a comparison is cheaper than paging */
 
 /* Whether all of the peer's pending records, those that could not be accepted yet, may be ignored
- * in deciding if the session is in sync. Three kinds may:
+ * in deciding if the session is in sync. Four kinds may:
  * - Orphans, which depend on a record that is still missing although the log has been read up to
  *   them. A record pushed ahead of the cursor is no orphan, as what it needs may yet be announced.
  * - Checkpoints, which are not part of the shared state.
+ * - Heads that are dated in the future, which may wait for years.
  * - Heads of feeds that wait for disk space, but only if `space_core` is not NULL. */
 static bool has_no_relevant_pending(const struct fc_session *session,
                                     const struct fc_core *space_core)
@@ -21,7 +22,8 @@ static bool has_no_relevant_pending(const struct fc_session *session,
             pending->wait == FC_WAIT_RECORD && pending->index <= session->sync.reached;
         const bool waits_for_space = space_core && pending->wait == FC_WAIT_LOAD &&
                                      fc_space_waiting(space_core, &pending->participant);
-        if (!is_orphan && !waits_for_space && pending->type != FC_RECORD_CHECKPOINT)
+        if (!is_orphan && !waits_for_space && pending->wait != FC_WAIT_TIME &&
+            pending->type != FC_RECORD_CHECKPOINT)
             return false;
     }
     return true;
@@ -46,12 +48,33 @@ bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_ses
     return has_read_all(session) && has_no_relevant_pending(session, core);
 }
 
+bool fc_cursor_has_future_heads(const struct fc_session *session)
+{
+    for (uint32_t i = 0; i < session->pending_count; i++)
+        if (session->pending[i].wait == FC_WAIT_TIME)
+            return true;
+    return false;
+}
+
+/* Counts the first two peers that this node has caught up with, for the signing gate. */
+static void count_caught_up(struct fc_core *core, const struct fc_session *session)
+{
+    struct fc_caught_up *peers = &core->caught_up;
+    if (peers->count == 0)
+        *peers = (struct fc_caught_up){.count = 1, .first = session->key, .first_us = core->now_us};
+    else if (!fc_key_eq(&peers->first, &session->key))
+        peers->count = 2;
+}
+
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session)
 {
     /* Being in sync does not count if the peer is not yet known to be a member, or if a charter
      * that this node has pinned is still missing. */
-    if (session->unproven || !fc_cursor_is_synced(session) ||
+    if (session->unproven || !fc_cursor_has_all_that_fits(core, session) ||
         fc_replica_lacks_pinned_charter(core->config.replica))
+        return;
+    count_caught_up(core, session);
+    if (!fc_cursor_is_synced(session))
         return;
     session->first_sync = false;
     session->synced_ms = core->wall_ms;

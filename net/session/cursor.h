@@ -15,8 +15,12 @@
 
 #include "net/session/session.h"
 
-/* Whether this node has everything that the peer is known to have. */
+/* Whether this node has everything that the peer is known to have, apart from heads that it may not
+ * accept yet because they are dated in the future. */
 bool fc_cursor_is_synced(const struct fc_session *session);
+
+/* Whether the peer has sent such heads. */
+bool fc_cursor_has_future_heads(const struct fc_session *session);
 
 /* The same, apart from the feeds that wait for disk space. */
 bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_session *session);

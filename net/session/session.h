@@ -94,6 +94,12 @@ struct fc_session {
     struct fc_hash hello_heads, hello_records;
     struct fc_buf certificate, descriptor;
 
+    struct fc_peer_clock { /* net/core/clock_exchange.h */
+        bool is_supported, is_known;
+        int64_t offset_ms; /* of the peer's wall clock from this node's monotonic clock */
+        uint64_t sent, received;
+    } clock;
+
     uint64_t told;   /* of the own log: see struct fc_wire_mark's prev */
     uint64_t pushed; /* the last arrival that was pushed, will be announced, or is held there */
     bool deferred;   /* some above `told` is still to be announced: marks stay below it */

@@ -100,6 +100,7 @@ static const struct fc_member rest[] = {ANY(rest.id),
                                         FIXED(rest.after),
                                         NUMBER(rest.credit, FC_CREDIT_MAX),
                                         {0}};
+static const struct fc_member clock_members[] = {ANY(clock.wall_ms), {0}};
 static const struct fc_member more[] = {ANY(more.id), NUMBER(more.credit, FC_CREDIT_MAX), {0}};
 static const struct fc_member block[] = {ANY(block.id),
                                          NUMBER(block.mode, FC_MODE_NONE),
@@ -260,9 +261,10 @@ static const struct {
     [FC_WIRE_COMPARE] = {"COMPARE", compare},
     [FC_WIRE_SKETCH] = {"SKETCH", sketch, sketch_fits},
     [FC_WIRE_REST] = {"REST", rest, rest_fits},
+    [FC_WIRE_CLOCK] = {"CLOCK", clock_members},
 };
 enum { KINDS = sizeof kinds / sizeof kinds[0] };
-_Static_assert(KINDS == FC_WIRE_REST + 1, "a row for each kind");
+_Static_assert(KINDS == FC_WIRE_CLOCK + 1, "a row for each kind");
 
 /* The kind is the first of them. */
 static uint32_t count_values(enum fc_wire_kind kind)

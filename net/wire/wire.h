@@ -12,8 +12,9 @@
 #include "store/util/pack.h"
 
 enum {
-    FC_WIRE_VERSION = 1,      /* that all nodes speak */
-    FC_WIRE_VERSION_REST = 2, /* the same and REST */
+    FC_WIRE_VERSION = 1,       /* that all nodes speak */
+    FC_WIRE_VERSION_REST = 2,  /* the same and REST */
+    FC_WIRE_VERSION_CLOCK = 3, /* the same and CLOCK */
     FC_WIRE_VERSIONS_MAX = 255,
     FC_PAGE_BYTES = 256 * 1024, /* a page of records is closed at this size */
     FC_PAGE_ROWS_MAX = 8192,
@@ -63,6 +64,7 @@ enum fc_wire_kind {
     FC_WIRE_COMPARE = 22,
     FC_WIRE_SKETCH = 23,
     FC_WIRE_REST = 24,
+    FC_WIRE_CLOCK = 25,
 };
 const char *fc_wire_kind_name(enum fc_wire_kind kind); /* "HELLO"...; NULL for none */
 
@@ -112,6 +114,9 @@ struct fc_wire_charters {
 struct fc_wire_ping { /* and pong */
     uint64_t nonce;
     struct fc_wire_mark mark;
+};
+struct fc_wire_clock {
+    uint64_t wall_ms;
 };
 struct fc_wire_sync {
     uint64_t epoch, after;
@@ -226,6 +231,7 @@ struct fc_wire {
         struct fc_wire_goodbye goodbye;
         struct fc_wire_charters charters;
         struct fc_wire_ping ping;
+        struct fc_wire_clock clock;
         struct fc_wire_sync sync;
         struct fc_wire_page page;
         struct fc_wire_fetch fetch;

@@ -28,6 +28,7 @@ enum fc_traffic fc_traffic_of(struct fc_span message)
     case FC_WIRE_CHARTERS:
     case FC_WIRE_PING:
     case FC_WIRE_PONG:
+    case FC_WIRE_CLOCK:
     case FC_WIRE_VIEW:
         return FC_TRAFFIC_MEMBERSHIP;
     case FC_WIRE_SYNC:

@@ -311,6 +311,8 @@ static void print_fields(const struct fc_world *world, const struct fc_wire *m, 
     case FC_WIRE_PONG:
         print_mark(&m->ping.mark, out);
         break;
+    case FC_WIRE_CLOCK:
+        break;
     case FC_WIRE_RECORD:
         print_mark(&m->record.mark, out);
         fc_buf_format(out, " ");

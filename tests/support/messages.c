@@ -70,6 +70,7 @@ static uint32_t put_items(enum fc_wire_kind kind, struct fc_buf *out)
     case FC_WIRE_RECORD:
     case FC_WIRE_FEED:
     case FC_WIRE_REST:
+    case FC_WIRE_CLOCK:
     case FC_WIRE_MORE:
     case FC_WIRE_BLOCK:
     case FC_WIRE_VIEW:
@@ -132,6 +133,9 @@ static void fill(struct fc_wire *message, struct fc_wire_list list)
     case FC_WIRE_REST:
         message->rest =
             (struct fc_wire_rest){8, hash_of("participant"), 1ull << 48 | 7, hash_of("key"), 4};
+        break;
+    case FC_WIRE_CLOCK:
+        message->clock = (struct fc_wire_clock){1767225600000};
         break;
     case FC_WIRE_MORE:
         message->more = (struct fc_wire_more){8, 1};

@@ -92,7 +92,7 @@ static void a_hello_that_does_not_fit_ends_it(void **state)
                                          FC_GOODBYE_FEDERATION, FC_GOODBYE_KEY,
                                          FC_GOODBYE_PROTOCOL};
         if (i == 0)
-            hello.hello.version_min = hello.hello.version_max = FC_WIRE_VERSION_REST + 1;
+            hello.hello.version_min = hello.hello.version_max = FC_WIRE_VERSION_CLOCK + 1;
         if (i == 1)
             hello.hello.version_min = hello.hello.version_max = FC_WIRE_VERSION - 1;
         if (i == 2)

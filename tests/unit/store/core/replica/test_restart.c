@@ -18,8 +18,8 @@ static const uint64_t second_us = 1000000;
 enum { NODES = 40 };
 
 struct wire {
-    size_t bytes[FC_WIRE_REST + 1]; /* by kind, of what was sent */
-    uint32_t messages[FC_WIRE_REST + 1];
+    size_t bytes[FC_WIRE_CLOCK + 1]; /* by kind, of what was sent */
+    uint32_t messages[FC_WIRE_CLOCK + 1];
 };
 
 static bool count(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
@@ -82,7 +82,7 @@ static void restart_all(struct fc_world *world)
 
 static void show(const struct wire *wire)
 {
-    for (int kind = FC_WIRE_HELLO; kind <= FC_WIRE_REST; kind++)
+    for (int kind = FC_WIRE_HELLO; kind <= FC_WIRE_CLOCK; kind++)
         if (wire->messages[kind] != 0)
             printf("  %-9s %6u messages %8zu bytes\n", fc_wire_kind_name((enum fc_wire_kind)kind),
                    wire->messages[kind], wire->bytes[kind]);
