@@ -152,6 +152,9 @@ enum {
                                                    failure]...], 0] */                             \
     X(ENCRYPTED_KEYS, encrypted_keys, 92, false) /* [participant, H(real key)...] -> [the H(key)   \
                                                    that each has as a restricted offer...] */      \
+    X(BRANCH, branch, 96, false)                /* [node key, participant, afresh] -> [state,      \
+                                                   count, [[kind, key]...]]                        \
+                                                   (net/core/branch_check.h) */                    \
     X(RULESET, ruleset, 64, false)              /* [] -> [hash of the rule set, or zero] */        \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */

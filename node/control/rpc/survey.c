@@ -1,8 +1,11 @@
 /* Handlers that ask other nodes. SURVEY starts or continues a survey, which asks them whether they
  * hold anything newer (net/core/survey.h). COMPARE starts a full comparison with one peer, which
- * STATUS reports as an audit. Both need a running node, without which `service->core` is NULL. */
+ * STATUS reports as an audit. BRANCH starts or polls a comparison of one feed with a peer's copy.
+ * All need a running node, without which `service->core` is NULL. */
 #include "net/core/survey.h"
+#include "net/core/branch_check.h"
 #include "node/control/rpc/call.h"
+#include "store/util/append.h"
 
 enum fc_err fc_service_survey(struct fc_call *call)
 {
@@ -45,5 +48,30 @@ enum fc_err fc_service_compare(struct fc_call *call)
     if (!call->service->core || !fc_core_audit_now(call->service->core, &peer))
         return FC_E_MISSING;
     fc_pack_array(&call->body, 0);
+    return FC_OK;
+}
+
+enum fc_err fc_service_branch(struct fc_call *call)
+{
+    struct fc_core *core = call->service->core;
+    struct fc_key peer;
+    fc_unpack_fixed(&call->in, peer.b, sizeof peer.b);
+    const struct fc_hash participant = fc_message_get_hash(&call->in);
+    const bool restart = fc_unpack_uint(&call->in, 1) == 1;
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && !core)
+        err = FC_E_CLOSED;
+    /* Another command may have started a check of its own meanwhile. */
+    if (err == FC_OK && (restart || !fc_core_branch_result(core, &peer, &participant)))
+        err = fc_core_check_branch(core, &peer, &participant);
+    if (err != FC_OK)
+        return err;
+
+    const struct fc_branch_result *result = fc_core_branch_result(core, &peer, &participant);
+    fc_pack_array(&call->body, 3);
+    fc_pack_uint(&call->body, result->state);
+    fc_pack_uint(&call->body, result->count);
+    fc_pack_array(&call->body, result->listed);
+    fc_buf_put(&call->body, fc_buf_span(&result->items));
     return FC_OK;
 }

@@ -107,9 +107,8 @@ static void read_node(struct fc_unpack *in, const struct fc_owners *owners,
         node->same_operator = fc_key_eq(&owners->list[i].recovery.public_key, &recovery);
 }
 
-/* Copies the survey's current state into `run`. With `restart`, the node begins a new survey. */
-static enum fc_err fetch_survey(struct fc_client *client, const struct fc_owners *owners,
-                                bool restart, struct fc_catch_up *run)
+enum fc_err fc_catch_up_poll(struct fc_client *client, const struct fc_owners *owners, bool restart,
+                             struct fc_catch_up *run)
 {
     struct fc_buf arguments = {0};
     struct fc_unpack in;
@@ -155,7 +154,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
     /* After a while, the user is told once which nodes are being waited for. */
     bool explained = cli->quiet || cli->json;
     /* Restart the survey if the node was already running, so that no earlier answer counts. */
-    enum fc_err err = fetch_survey(client, owners, run->child == 0, run);
+    enum fc_err err = fc_catch_up_poll(client, owners, run->child == 0, run);
     while (err == FC_OK) {
         err = fc_client_status(client, &node_status);
         if (err != FC_OK)
@@ -177,7 +176,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
             explained = true;
         }
         usleep(POLL_US);
-        err = fetch_survey(client, owners, false, run);
+        err = fc_catch_up_poll(client, owners, false, run);
     }
 
     /* Whatever the others have answered, this node has not caught up while a full sync is

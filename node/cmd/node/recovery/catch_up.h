@@ -8,6 +8,7 @@
 
 #include "net/core/survey.h"
 #include "node/cmd/node/recovery/key_owners.h"
+#include "node/control/cli/client.h"
 
 enum { FC_CATCH_UP_WAIT_MS = 2 * 60 * 1000 }; /* a peer redials after a minute at the latest */
 
@@ -38,6 +39,10 @@ enum fc_exit fc_catch_up_start(struct fc_cli *cli, struct fc_catch_up *run);
  * machine. A timeout is not an error: check `run->result`. */
 enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms);
+
+/* Copies the survey's current state into `run`. With `restart`, the node begins a new survey. */
+FC_MUST_USE enum fc_err fc_catch_up_poll(struct fc_client *client, const struct fc_owners *owners,
+                                         bool restart, struct fc_catch_up *run);
 
 /* Prints `heading` and the nodes that are silent, ahead or behind, one per line, if there are
  * any. */

@@ -5,6 +5,7 @@
 #include "node/cmd/catalogue/groups/missing_keys.h"
 #include "node/cmd/node/peer_wait.h"
 #include "node/cmd/node/recovery/internal.h"
+#include "node/cmd/node/recovery/recovery_losses.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/key_report.h"
 #include "node/control/cli/output_files.h"
@@ -29,7 +30,7 @@ struct input {
     const char *via[VIA_OPTIONS];
     uint32_t via_count;
     uint64_t wait_ms;
-    bool seal, stolen;
+    bool seal, stolen, dry_run;
 };
 
 static const struct fc_option options[] = {
@@ -45,6 +46,8 @@ static const struct fc_option options[] = {
      FC_TEXTS(via, via_count)},
     {"wait", 0, "DURATION", "Have status 3 unless a peer confirms it in this time",
      FC_DURATION(wait_ms)},
+    {"dry-run", 0, NULL, "Only list what a recovery would discard, revert or bring back",
+     FC_FLAG(dry_run)},
     FC_ARGUMENT(participant, "missing argument: a participant's id, id prefix or name"),
     {0}};
 
@@ -514,15 +517,14 @@ static enum fc_exit open_recovery_key(struct fc_cli *cli, struct input *input,
 }
 
 static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struct fc_ledger *ledger,
-                            const struct fc_hash *id, fc_version held)
+                            const struct fc_hash *id, fc_version held,
+                            const struct fc_recovery_losses *losses)
 {
     struct fc_certificate next = {0};
     struct fc_keyfile recovery = {0};
     struct fc_buf record = {0}, passphrase = {0};
     char *name = NULL, *saved = NULL;
-    enum fc_exit status = check_current(cli, ledger);
-    if (status == FC_EXIT_OK)
-        status = fc_recovery_draft(cli, ledger, id, held, 0, &next);
+    enum fc_exit status = fc_recovery_draft(cli, ledger, id, held, 0, &next);
     if (status == FC_EXIT_OK)
         status = open_recovery_key(cli, input, &next.recovery_key, &saved, &recovery);
     if (status == FC_EXIT_OK && !fc_key_eq(&recovery.public_key, &next.recovery_key)) {
@@ -535,6 +537,8 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
         const struct fc_key replaced = replaced_key(cli, ledger, &next);
         status = choose_name(cli, input, &replaced, &name);
     }
+    if (status == FC_EXIT_OK)
+        status = fc_recovery_losses_confirm(cli, losses);
     if (status == FC_EXIT_OK)
         status = hold_groups(cli, ledger, &next);
     fc_passphrase_keep(cli, &passphrase); /* of the new key, which signs several times */
@@ -561,26 +565,49 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
     return status;
 }
 
+/* Reads the records and the feed's version, which the survey may have advanced. */
+static enum fc_exit read_feed(struct fc_cli *cli, const struct input *input,
+                              const struct fc_hash *id, struct fc_ledger **ledger, fc_version *held)
+{
+    struct fc_client *client = NULL;
+    struct fc_message_participant participant = {0};
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_exit status = fc_governance_from(cli, client, ledger);
+    enum fc_err err = status == FC_EXIT_OK ? fc_client_participant(client, id, &participant) : FC_OK;
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err, input->participant);
+    fc_client_close(client);
+    *held = participant.feed.version;
+    return status;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.recovery = "operator", .wait_ms = UINT64_MAX};
     struct fc_client *client = NULL;
     struct fc_ledger *ledger = NULL;
     struct fc_hash id = {{0}};
-    struct fc_message_participant held = {0};
+    struct fc_recovery_losses losses = {0};
+    fc_version held = 0;
     enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &client);
     if (status != FC_EXIT_OK)
         return status;
     if (fc_client_find_participant(cli, client, input.participant, &id) != FC_OK)
         status = cli->status;
-    if (status == FC_EXIT_OK)
-        status = fc_governance_from(cli, client, &ledger);
-    enum fc_err err = status == FC_EXIT_OK ? fc_client_participant(client, &id, &held) : FC_OK;
-    if (err != FC_OK)
-        status = fc_client_fail(cli, client, err, input.participant);
     fc_client_close(client);
     if (status == FC_EXIT_OK)
-        status = recover(cli, &input, ledger, &id, held.feed.version);
+        status = fc_recovery_losses_find(cli, &id, &losses);
+    if (status == FC_EXIT_OK)
+        status = read_feed(cli, &input, &id, &ledger, &held);
+    if (status == FC_EXIT_OK)
+        status = check_current(cli, ledger);
+    if (status == FC_EXIT_OK && fc_ledger_node_count(ledger) <= 1)
+        losses.is_stopped = false; /* there is nobody to ask */
+    if (status == FC_EXIT_OK)
+        status = input.dry_run ? fc_recovery_losses_print(cli, &losses)
+                               : recover(cli, &input, ledger, &id, held, &losses);
+    fc_recovery_losses_finish(&losses);
     fc_ledger_destroy(ledger);
     return status;
 }
@@ -590,8 +617,10 @@ const struct fc_command fc_command_recover = {
     .args = "PARTICIPANT",
     .summary = "Feed key lost or stolen: replace it on this node",
     .help = "Use this when a feed key was lost, stolen or restored without its counter, or has "
-            "signed two heads with the same version. The new key replaces the old one in keys/. "
-            "Entries and nodes are kept, and the old key can add no more. Unless another "
+            "signed two heads with the same version or one that is dated in the future. The new "
+            "key replaces the old one in keys/. This node's entries and the participant's nodes "
+            "are kept, and the old key can add no more. Changes that only other nodes hold are "
+            "lost: a running node lists them first, and a terminal asks. Unless another "
             "node confirms that it has the recovery, the exit status is 3, and a file is written "
             "for you to pass on.",
     .example = "fedcat recover \"Nimbus Cloud SAS\" --recovery operator",
