@@ -16,6 +16,7 @@
     ROW(init, RUN, false)                                                                          \
     ROW(leave, RUN, false)                                                                         \
     ROW(peers, RUN, false)                                                                         \
+    ROW(clock, RUN, false)                                                                         \
     ROW(node, RUN, false)                                                                          \
     ROW(nodes, RUN, false)                                                                         \
     ROW(bootstrap, RUN, false)                                                                     \

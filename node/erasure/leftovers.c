@@ -29,7 +29,8 @@ static void visit_pending(struct fc_erasure_pass *pass, const char *path, const 
         return;
     if (fc_erasure_temporary_stem_len(name) > 0 && is_older(pass, path, WRITING_MS))
         fc_erasure_remove(pass, path, "deleted a temporary file");
-    else if (is_older(pass, path, FC_APPLICATION_DAYS * 24ULL * 60 * 60 * 1000))
+    else if (!pass->keeps_expired &&
+             is_older(pass, path, FC_APPLICATION_DAYS * 24ULL * 60 * 60 * 1000))
         fc_erasure_remove(pass, path, "deleted an expired application or pending record");
 }
 

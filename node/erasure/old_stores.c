@@ -41,7 +41,9 @@ static void erase_old_store(struct fc_erasure_pass *pass, const char *path, cons
     uint64_t set_aside_ms = directory ? fc_erasure_old_store_time_ms(name) : 0;
     free(full);
 
-    if (set_aside_ms > pass->keep_after_ms && set_aside_ms <= pass->now_ms)
+    /* A store that is dated in the future does not wait for that date, unless it may be the clock
+     * that is wrong now. */
+    if (set_aside_ms > pass->keep_after_ms && (set_aside_ms <= pass->now_ms || pass->keeps_expired))
         return; /* still in its grace period */
     if (set_aside_ms > 0 && pass->feed_behind)
         fc_erasure_report_left(pass, path, maybe_needed);

@@ -6,6 +6,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "node/control/cli/client_signing.h"
 #include "node/erasure/internal.h"
 #include "node/os/clock.h"
 #include "node/state/erasure/erasure.h"
@@ -72,6 +73,17 @@ static void update_schedule(struct fc_erasure_pass *pass, struct fc_erasure *era
         fc_erasure_report_error(pass, "erasure.json", err);
 }
 
+/* A clock that is ahead makes everything look old. */
+static void heed_gate(struct fc_erasure_pass *pass)
+{
+    struct fc_signing_report report;
+    if (fc_client_signing(pass->client, false, &report) != FC_OK)
+        return; /* an earlier release runs the node */
+    pass->keeps_expired = report.state != FC_GATE_OPEN;
+    if (!report.allows_local)
+        pass->keep_after_ms = 0;
+}
+
 void fc_erasure_pass_run(struct fc_erasure_pass *pass, bool scheduled)
 {
     struct fc_erasure erasure;
@@ -79,6 +91,8 @@ void fc_erasure_pass_run(struct fc_erasure_pass *pass, bool scheduled)
     if (erasure.since_ms == 0 || erasure.since_ms > pass->now_ms)
         erasure.since_ms = pass->now_ms;
     pass->keep_after_ms = scheduled ? grace_from_ms(pass, &erasure) : pass->now_ms;
+    if (scheduled)
+        heed_gate(pass);
 
     fc_erasure_store(pass);
     fc_erasure_counters(pass);

@@ -23,6 +23,7 @@ struct fc_erasure_pass {
     /* A store that was replaced is set aside in the home under another name. Those set aside after
      * this time are left for a later pass. */
     uint64_t keep_after_ms;
+    bool keeps_expired;            /* the clock is unconfirmed, so nothing counts as expired */
     bool feed_behind;              /* a key here has signed a version that the store lacks */
     bool out_of_memory;            /* the report is incomplete */
     struct fc_erasure_item *items; /* the report, which the pass owns */
@@ -36,7 +37,8 @@ FC_MUST_USE enum fc_err fc_erasure_pass_init(struct fc_erasure_pass *pass, struc
                                              struct fc_client *client);
 
 /* Runs all steps, records the outcome in the schedule and releases the lock. Failures become items
- * of the report. A `scheduled` pass keeps stores that were set aside recently. */
+ * of the report. A `scheduled` pass keeps stores that were set aside recently. While the node's
+ * signing gate is closed, it also keeps whatever it would delete only because of its age. */
 void fc_erasure_pass_run(struct fc_erasure_pass *pass, bool scheduled);
 
 void fc_erasure_pass_finish(struct fc_erasure_pass *pass);

@@ -36,7 +36,7 @@ struct input {
     const char *verb, *target, *as, *name, *max_delete, *group;
     struct fc_token_options token;
     uint64_t every_ms;
-    bool any_address, anew, scheduled, dry_run, public, not_public, take_over;
+    bool any_address, anew, scheduled, unattended, dry_run, public, not_public, take_over;
     char trimmed[FC_FETCH_URL_BYTES]; /* `target` without surrounding blanks */
 };
 
@@ -68,6 +68,8 @@ static const struct fc_option options[] = {
      FC_FLAG(take_over)},
     {"scheduled", 0, NULL, "run: do not repeat the warnings of an unchanged source",
      FC_FLAG(scheduled)},
+    {"unattended", 0, NULL, "run: like --scheduled, and sign only while the node signs by itself",
+     FC_FLAG(unattended)},
     {"dry-run", 0, NULL, "run: only show what would be done", FC_FLAG(dry_run)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(target, NULL),
@@ -483,7 +485,8 @@ static enum fc_exit harvest_one(struct fc_cli *cli, const struct input *input,
 {
     struct fc_harvest_options harvest_options = {.dry_run = input->dry_run,
                                                  .ignore_cache = input->anew || input->max_delete,
-                                                 .scheduled = input->scheduled,
+                                                 .scheduled = input->scheduled || input->unattended,
+                                                 .is_unattended = input->unattended,
                                                  .takes_over = input->take_over,
                                                  .limited = input->max_delete != NULL};
     if (input->max_delete && fc_number_share(input->max_delete, &harvest_options.deletes_max,

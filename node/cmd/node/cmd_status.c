@@ -9,6 +9,7 @@
 #include "node/cmd/node/status_bootstrap.h"
 #include "node/cmd/node/status_governance.h"
 #include "node/cmd/node/status_labels.h"
+#include "node/cmd/node/status_signing.h"
 #include "node/cmd/node/status_sources.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -127,12 +128,9 @@ static void clock_text(struct fc_client *client, const struct fc_message_status 
     const struct fc_held_back *held = &status->held_back;
     char text[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES];
     if (status->clock.view != FC_CLOCK_GOOD) {
-        printf("clock       %s: the latest signature from peers is dated %s%s\n",
+        printf("clock       %s: the latest time from peers is %s\n",
                status->clock.view == FC_CLOCK_AHEAD ? "seems to be ahead" : "is behind",
-               fc_date_text(status->clock.others_ms, text),
-               status->clock.view == FC_CLOCK_AHEAD
-                   ? "; signing is suspended until the clock is corrected"
-                   : "");
+               fc_date_text(status->clock.others_ms, text));
     }
     if (held->feeds > 0) {
         printf("held back   by other nodes until %s: feed %.8s%s, whose version %s is dated in "
@@ -141,6 +139,7 @@ static void clock_text(struct fc_client *client, const struct fc_message_status 
                fc_client_name(client, &held->participant).text,
                fc_version_text(held->version, version));
         printf(held->feeds > 1 ? ", and %u more\n" : "\n", held->feeds - 1);
+        puts("            its owner releases it at once with fedcat recover");
     }
 }
 
@@ -557,6 +556,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_json_uint(json, "peers_refusing", status.core.refusing);
         transfer_json(json, &transfer);
         fc_status_bootstrap_json(json, bootstrap);
+        fc_status_signing_json(client, json);
         fc_status_governance_json(client, json);
         status_hubs_json(json, &hubs);
         fc_status_privacy_json(json, &cli->home);
@@ -575,6 +575,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         return fc_cli_print_json(cli, json);
     }
     status_text(cli, client, &status, &transfer, bootstrap);
+    fc_status_signing_print(client);
     fc_status_governance_print(client, status.charter_version);
     fc_key_report_print(fc_buf_span(&input->keys));
     fc_status_privacy_print(&cli->home);

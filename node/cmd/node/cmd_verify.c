@@ -8,6 +8,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
+#include "node/state/conditions/damage_mark.h"
 #include "node/state/home/author.h"
 #include "store/kv/lmdb/recovery.h"
 #include "store/maintenance/repair_steps.h"
@@ -206,6 +207,7 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, struct 
                            bool repair)
 {
     uint64_t open = 0;
+    bool is_beyond_repair = false;
     struct fc_json *json = cli->json ? fc_json_create() : NULL;
     fc_unpack_array(in, 2, 2);
     uint32_t listed = fc_unpack_array(in, 0, UINT16_MAX);
@@ -214,6 +216,7 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, struct 
     for (uint32_t i = 0; i < listed && in->err == FC_OK; i++) {
         struct damage damage = read_damage(in);
         open += !damage.repaired;
+        is_beyond_repair |= fc_span_eq(damage.text, fc_span_str(FC_DAMAGE_STRUCTURE));
         if (json)
             damage_json(json, &damage);
         else
@@ -225,6 +228,7 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, struct 
         fc_json_destroy(json);
         return fc_cli_fail(cli, err, "answer");
     }
+    fc_damage_mark_put(&cli->home, count > 0 && (!repair || is_beyond_repair));
     enum fc_exit status = FC_EXIT_OK;
     if (json) {
         fc_json_end(json);

@@ -10,11 +10,13 @@
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "node/os/terminal.h"
+#include "node/state/conditions/damage_mark.h"
 #include "node/state/config/config.h"
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/node_operator.h"
 #include "node/state/restricted/private_views.h"
+#include "store/core/replica/damage.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/lmdb.h"
@@ -99,6 +101,12 @@ static struct fc_thesaurus *load_thesaurus(void *ctx)
     return thesaurus;
 }
 
+static void mark_damage(void *cli, const struct fc_entry_id *document)
+{
+    (void)document;
+    fc_damage_mark_put(&((struct fc_cli *)cli)->home, true);
+}
+
 static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
                               struct fc_client *client)
 {
@@ -111,6 +119,8 @@ static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
     if (err == FC_OK)
         err = fc_replica_open(&config, &client->replica);
+    if (err == FC_OK)
+        fc_damage_listen(client->replica, (struct fc_damage_listener){mark_damage, cli});
     if (err == FC_OK)
         err = fc_thesaurus_slot_create(client->replica, &client->thesaurus);
     if (err == FC_OK) {

@@ -11,6 +11,7 @@
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/os/clock.h"
+#include "node/state/conditions/damage_mark.h"
 #include "node/state/conditions/last_backup.h"
 #include "node/state/conditions/waiting_feeds.h"
 #include "node/state/erasure/erasure.h"
@@ -152,6 +153,10 @@ enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check)
     if (status->store_fault.len > 0)
         fc_conditions_add(check->out, FC_CONDITION_STORE_FAILING, "%.*s",
                           (int)status->store_fault.len, (const char *)status->store_fault.data);
+    /* A running node verifies its store when it is marked, and posts what it finds. */
+    if (!status->running && fc_damage_mark_is_set(check->home))
+        fc_conditions_add(check->out, FC_CONDITION_STORE_DAMAGED,
+                          "damage was found, and the node is stopped");
     if (fc_restoring_keys(check->home))
         fc_conditions_add(check->out, FC_CONDITION_RESTORE_INCOMPLETE,
                           "it has not replaced the keys: stop the node and repeat fedcat restore");

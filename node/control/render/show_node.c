@@ -35,8 +35,12 @@ const char *fc_show_sync(const struct fc_message_status *status)
 const char *fc_show_sync_in_full(const struct fc_message_status *status)
 {
     const char *word = fc_show_sync(status);
-    const bool is_behind = status->core.feeds_waiting > 0 && strcmp(word, "catching up") == 0;
-    return is_behind ? "behind: no room" : word;
+    if (strcmp(word, "catching up") != 0)
+        return word;
+    if (status->core.feeds_waiting > 0)
+        return "behind: no room";
+    const bool awaits_date = status->core.current_with > 0 && fc_show_ready(status);
+    return awaits_date ? "behind: future date" : word;
 }
 
 static const char *clock_name(enum fc_clock_view view)

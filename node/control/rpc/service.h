@@ -9,7 +9,8 @@
 #ifndef FC_NODE_CONTROL_RPC_SERVICE_H
 #define FC_NODE_CONTROL_RPC_SERVICE_H
 
-#include "net/core/core.h"
+#include "net/core/reachability.h"
+#include "net/core/signing_gate.h"
 #include "net/transport/transport.h"
 #include "node/control/rpc/early_lists.h"
 #include "node/state/home/author.h"
@@ -152,6 +153,8 @@ enum {
                                                    failure]...], 0] */                             \
     X(ENCRYPTED_KEYS, encrypted_keys, 92, false) /* [participant, H(real key)...] -> [the H(key)   \
                                                    that each has as a restricted offer...] */      \
+    X(SIGNING, signing, 95, false)              /* [whether to open the gate] -> the report of     \
+                                                   node/control/rpc/signing.h */                   \
     X(BRANCH, branch, 96, false)                /* [node key, participant, afresh] -> [state,      \
                                                    count, [[kind, key]...]]                        \
                                                    (net/core/branch_check.h) */                    \
@@ -193,6 +196,8 @@ struct fc_service {
     uint32_t announced_count;
     uint64_t started_ms;        /* 0: does not run */
     struct fc_core_clock clock; /* as of late */
+    struct fc_gate gate;        /* ask it through node/control/rpc/signing.h */
+    enum fc_reachable reachable;
     enum fc_err store_fault;    /* why the store takes no writes just now; FC_OK: it does */
     enum fc_err index_fault;    /* why the search index cannot be built; FC_OK: it can */
     uint64_t new_nodes;         /* seen in the name of its operator or of a hosted participant */

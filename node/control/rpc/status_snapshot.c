@@ -97,6 +97,7 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
         .operator_id = service->operator_id,
         .started_ms = service->started_ms,
         .clock = service->clock,
+        .gate = service->gate,
         .expects_peers = service->expects_peers,
         .store_fault = service->store_fault,
         .new_nodes = service->new_nodes,
@@ -108,6 +109,14 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
 const struct fc_snapshot *fc_snapshots_last(const struct fc_snapshots *snapshots)
 {
     return &snapshots->last;
+}
+
+struct fc_gate fc_snapshots_gate(struct fc_snapshots *snapshots)
+{
+    pthread_mutex_lock(&snapshots->mutex);
+    const struct fc_gate gate = snapshots->service.gate;
+    pthread_mutex_unlock(&snapshots->mutex);
+    return gate;
 }
 
 static enum fc_err copy_snapshot(const struct fc_snapshot *from, struct fc_snapshot *to)

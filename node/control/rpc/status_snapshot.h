@@ -39,6 +39,9 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
 /* The latest snapshot, on the loop's thread; all zero before the first. */
 const struct fc_snapshot *fc_snapshots_last(const struct fc_snapshots *snapshots);
 
+/* A copy of the signing gate as of the latest snapshot. Any thread may call this. */
+struct fc_gate fc_snapshots_gate(struct fc_snapshots *snapshots);
+
 /* Copies the latest snapshot to `snapshot`, which the caller must finish. Any thread may call this.
  * It also fills in `service`, which can answer STATUS and PEERS once the caller has set
  * `service->replica` to a reader's replica.

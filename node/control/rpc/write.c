@@ -7,6 +7,7 @@
 #include "node/control/restricted/write_decision.h"
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/future_heads.h"
+#include "node/control/rpc/signing.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/home/author.h"
 #include "node/state/home/certificate_expiry.h"
@@ -42,6 +43,9 @@ static void say_standing(struct fc_call *call, const struct fc_hash *participant
                  "was ahead",
                  fc_date_text(held_ms, text));
     }
+    char warning[FC_SIGNING_TEXT_BYTES];
+    if (fc_signing_warning(call->service, warning)[0])
+        say_also(call, "%s", warning);
     if (fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner) == FC_OK &&
         fc_expiry_soon(owner.certificate->certificate.not_after_ms, call->now_ms)) {
         say_also(call, "the participant's certificate %s: ask the governors to renew it",
@@ -240,11 +244,25 @@ static enum fc_err complete_batch(struct fc_call *call, struct batch *batch)
     return FC_OK;
 }
 
+/* Every head passes here before it is signed or prepared, and takes the gate's time. */
+static enum fc_err pass_gate(struct fc_call *call, struct batch *batch)
+{
+    char refusal[FC_SIGNING_TEXT_BYTES];
+    enum fc_gate_work work = FC_GATE_COMMAND;
+    if (batch->write.is_unattended)
+        work = batch->author.heartbeat ? FC_GATE_UNATTENDED : FC_GATE_LOCAL;
+    enum fc_err err =
+        fc_signing_admit(call->service, work, &batch->author.participant, &call->now_ms, refusal);
+    if (err != FC_OK)
+        fc_call_say(call, "%s", refusal);
+    batch->author.now_ms = call->now_ms;
+    return err;
+}
+
 static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct batch *batch)
 {
     *batch = (struct batch){0};
     batch->author.participant = fc_message_get_hash(&call->in);
-    batch->author.now_ms = call->now_ms;
     batch->author.op_count = fc_unpack_array(&call->in, 0, FC_OPS_MAX);
     batch->ops = calloc(batch->author.op_count + 1, sizeof *batch->ops);
     if (!batch->ops)
@@ -264,7 +282,9 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
     batch->author.ops = batch->ops;
     batch->author.contents = batch->contents;
     batch->author.heartbeat = batch->author.op_count == 0 && !has_audience;
-    return err == FC_OK ? fc_call_ready(call) : err;
+    if (err == FC_OK)
+        err = fc_call_ready(call);
+    return err == FC_OK ? pass_gate(call, batch) : err;
 }
 
 static enum fc_err no_key(struct fc_call *call, enum fc_err err)

@@ -4,10 +4,19 @@
  * - Bit 0 is `puts_set_status`.
  * - Bits 1 and 2 encode `audience.otherwise`. If neither is set, it is FC_AUDIENCE_PUBLIC_IF_NEW.
  * - Bits 3 and 4 hold the requester's rights (enum fc_asker), XORed with FC_ASKER_OWNER.
+ * - Bit 5 is `is_unattended`.
  *
  * The XOR makes the number 0 for an operator's ordinary request, as in earlier releases. A new
  * command therefore still works with a node that has not been restarted. */
-enum { SETS_STATUS = 1, UNCHANGED = 2, NOT_STATED = 4, ASKER_SHIFT = 3, OPTIONS_MAX = 31 };
+enum {
+    SETS_STATUS = 1,
+    UNCHANGED = 2,
+    NOT_STATED = 4,
+    ASKER_SHIFT = 3,
+    ASKER_MASK = 3,
+    UNATTENDED = 32,
+    OPTIONS_MAX = 63,
+};
 
 static unsigned options_of(const struct fc_write *write)
 {
@@ -22,6 +31,8 @@ static unsigned options_of(const struct fc_write *write)
         options |= UNCHANGED;
     if (lacks_audience)
         options |= NOT_STATED;
+    if (write->is_unattended)
+        options |= UNATTENDED;
     return options;
 }
 
@@ -29,13 +40,14 @@ void fc_write_get_options(struct fc_unpack *in, struct fc_write *write)
 {
     const unsigned options = in ? (unsigned)fc_unpack_uint(in, OPTIONS_MAX) : 0;
     write->puts_set_status = options & SETS_STATUS;
+    write->is_unattended = options & UNATTENDED;
     if (options & NOT_STATED)
         write->audience.otherwise = FC_AUDIENCE_NOT_STATED;
     else if (options & UNCHANGED)
         write->audience.otherwise = FC_AUDIENCE_UNCHANGED;
     else
         write->audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
-    write->asker = (enum fc_asker)((options >> ASKER_SHIFT) ^ FC_ASKER_OWNER);
+    write->asker = (enum fc_asker)(((options >> ASKER_SHIFT) & ASKER_MASK) ^ FC_ASKER_OWNER);
 }
 
 /* The arguments are [participant, operations, contents, condition, options, audience]. The last
@@ -73,7 +85,9 @@ enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *writ
                          enum fc_err *code)
 {
     struct fc_buf arguments = {0};
-    const enum fc_verb verb = fc_write_pack(write, &arguments);
+    struct fc_write unattended = *write;
+    unattended.is_unattended = true;
+    const enum fc_verb verb = fc_write_pack(&unattended, &arguments);
     return fc_service_call(service, verb, &arguments, now_ms, code);
 }
 

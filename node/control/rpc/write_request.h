@@ -20,7 +20,8 @@ struct fc_write {
     const struct fc_message_condition *condition;
     /* Whether a put also sets the status of an existing entry, which otherwise keeps its own. */
     bool puts_set_status;
-    bool prepares; /* the delta is returned, to be signed elsewhere */
+    bool is_unattended; /* nobody asked for it just now, so it waits for the signing gate */
+    bool prepares;      /* the delta is returned, to be signed elsewhere */
 };
 
 /* Appends the request's arguments, and returns its verb. A request that states an audience gets a
@@ -28,12 +29,13 @@ struct fc_write {
  * publishing the documents to everyone. */
 enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *arguments);
 
-/* Reads the request's options argument into `asker`, `puts_set_status` and `audience.otherwise`.
- * For a request without that argument, pass NULL as `in` to set the defaults. */
+/* Reads the request's options argument into `asker`, `puts_set_status`, `is_unattended` and
+ * `audience.otherwise`. For a request without that argument, pass NULL as `in` to set the
+ * defaults. */
 void fc_write_get_options(struct fc_unpack *in, struct fc_write *write);
 
-/* Runs a request that one of the node's own tasks makes, on the event loop. Returns an error of the
- * store; `*code` is the request's own result. */
+/* Runs a request that one of the node's own tasks makes, on the event loop. It always counts as
+ * unattended. Returns an error of the store; `*code` is the request's own result. */
 FC_MUST_USE enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write,
                                      uint64_t now_ms, enum fc_err *code);
 

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "node/control/render/record_text.h"
+#include "node/control/rpc/signing.h"
 #include "node/daemon/forward/destination.h"
 #include "node/daemon/forward/progress_poller.h"
 #include "node/daemon/forward/round.h"
@@ -152,6 +153,8 @@ static void start_round(struct fc_forwarder *forwarder, const struct fc_config *
     }
     fc_core_get_status(service->core, &status);
     round->gossiping = status.current_with > 0; /* at least one peer is in sync */
+    const struct fc_gate_verdict verdict = fc_signing_check(service, FC_GATE_UNATTENDED);
+    round->expiry_ms = verdict.is_allowed ? verdict.time_ms : 0;
     round->is_configured_to_govern = fc_renewals_are_configured(config);
     round->source.ledger = forwarder->ledger;
     round->source.node_key = service->node_key;

@@ -259,7 +259,7 @@ void fc_forward_round_run(void *ctx)
     uint64_t now_ms = fc_clock_wall_ms();
     enum fc_err err = sync_destinations(round);
     if (err == FC_OK)
-        err = fc_work_collect(round->source.home, round->source.ledger, now_ms, &work);
+        err = fc_work_collect(round->source.home, round->source.ledger, round->expiry_ms, &work);
     round->waiting = work.count > 0;
     round->busy = false;
     if (err == FC_OK)

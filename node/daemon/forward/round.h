@@ -21,7 +21,8 @@ struct fc_forward_round {
     /* Input. */
     struct fc_forward_source source;
     const struct fc_log *log;
-    bool gossiping; /* a peer is in sync with this node, and so receives its records */
+    bool gossiping;     /* a peer is in sync with this node, and so receives its records */
+    uint64_t expiry_ms; /* the time by which work expires; at 0, none does */
     bool is_configured_to_govern; /* the settings are those of a governor's node */
     struct fc_forward_target {
         enum fc_destination_role role;

@@ -32,6 +32,7 @@ struct fc_background_job {
     struct fc_service service;
     struct fc_readers *readers;
     struct slot slots[SLOTS];
+    bool has_other_reader; /* a long read that is not one of these jobs */
 };
 
 /* -- backups ----------------------------------------------------------------------------------- */
@@ -250,9 +251,21 @@ bool fc_background_job_take(struct fc_background_job *jobs, struct fc_span reque
     return true;
 }
 
+bool fc_background_job_prepare_read(struct fc_background_job *jobs)
+{
+    return !fc_background_job_busy(jobs) &&
+           fc_kv_lmdb_flush(fc_replica_kv(jobs->service.replica)) == FC_OK &&
+           reserve_map_space(jobs) == FC_OK;
+}
+
+void fc_background_job_note_reader(struct fc_background_job *jobs, bool is_reading)
+{
+    jobs->has_other_reader = is_reading;
+}
+
 bool fc_background_job_busy(const struct fc_background_job *jobs)
 {
-    bool busy = false;
+    bool busy = jobs->has_other_reader;
     for (size_t i = 0; i < SLOTS; i++)
         busy = busy || (jobs->slots[i].client >= 0 && !fc_call_is_done(&jobs->slots[i].call));
     return busy;

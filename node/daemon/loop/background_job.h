@@ -30,4 +30,10 @@ bool fc_background_job_busy(const struct fc_background_job *jobs); /* whether a 
 /* Aborts the running jobs. Accepts NULL. */
 void fc_background_job_destroy(struct fc_background_job *jobs);
 
+/* For a long read that the node makes by itself. The first function readies the store as for a job,
+ * and returns false if that failed or a job is running. The second says whether such a read is in
+ * progress; it then counts for fc_background_job_busy. */
+bool fc_background_job_prepare_read(struct fc_background_job *jobs);
+void fc_background_job_note_reader(struct fc_background_job *jobs, bool is_reading);
+
 #endif

@@ -24,10 +24,12 @@
 #include "node/daemon/tasks/indexing.h"
 #include "node/daemon/tasks/list_republish.h"
 #include "node/daemon/tasks/offer_worker.h"
+#include "node/daemon/tasks/peer_reports.h"
 #include "node/daemon/tasks/privacy_watch.h"
 #include "node/daemon/tasks/restore_watch.h"
 #include "node/daemon/tasks/scrubbing.h"
 #include "node/daemon/tasks/space_watch.h"
+#include "node/daemon/tasks/store_watch.h"
 #include "node/daemon/tasks/thesaurus_loader.h"
 #include "node/daemon/tasks/timekeeping.h"
 #include "node/daemon/tasks/tls_watch.h"
@@ -93,6 +95,8 @@ struct fc_daemon {
     bool untold;                        /* something may have changed since the last */
     struct fc_upkeep upkeep;
     struct fc_timekeeping timekeeping;
+    struct fc_peer_reports peer_reports;
+    struct fc_store_watch *store_watch;
     struct fc_alerts troubles;
     struct fc_restore_watch restore_watch;
     struct fc_governance_watch governance;
@@ -112,7 +116,7 @@ struct fc_daemon {
     struct fc_bootstrapper boot;
     const char *announced[FC_ENDPOINTS_MAX];
     int signal_fd;
-    bool stop, reread, settled;
+    bool stop, reread;
     bool idle;   /* no peer had anything in this turn */
     bool asked;  /* a command's request waits for the next turn */
     bool untidy; /* rows are left behind, to be seen to at `tidy_us` or when there is time then */
@@ -129,7 +133,6 @@ struct fc_daemon {
     uint64_t backoff_ms;                           /* 0: the store takes writes */
     uint64_t resume_us;                            /* when to try writing again */
     uint64_t task_resume_us[FC_DAEMON_TASK_SLOTS]; /* the same for a task; 0: it has not failed */
-    uint64_t started_us;
     uint64_t recheck_us, notify_us, watchdog_us; /* next times; watchdog_us 0: none */
     uint64_t watchdog_interval_us;
     uint64_t seen_arrivals;
@@ -161,6 +164,8 @@ void fc_daemon_leave(struct fc_daemon *d); /* waits for that */
 
 /* Runs the periodic tasks (tasks.c); those that write only if `may_write`. */
 void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write);
+/* Updates the signing gate if that is due, and acts on a jump of the clock. */
+void fc_daemon_watch_clock(struct fc_daemon *d);
 uint64_t fc_daemon_tasks_due_us(const struct fc_daemon *d); /* when the first wants to run */
 
 /* Works until a signal ends it. */
@@ -168,6 +173,8 @@ FC_MUST_USE enum fc_err fc_daemon_serve(struct fc_daemon *d);
 /* The store did not take a write: the next is tried later. */
 void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err);
 void fc_daemon_note_success(struct fc_daemon *d); /* it took one */
+/* Call before and after something that blocks the loop for long. */
+void fc_daemon_extend_timeouts(const struct fc_daemon *d, bool begins);
 /* Answers one request of a command (fc_clients_config). */
 void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response);
 

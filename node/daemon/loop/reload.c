@@ -164,7 +164,6 @@ static void apply_config(struct fc_daemon *d, struct fc_front *next)
     warn_of_unapplied(d, next->config);
     d->config = d->upkeep.config = next->config;
     d->upkeep.checkpoint_due_ms = 0;
-    d->timekeeping.checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000;
     fc_daemon_announce(d);
     fc_bootstrapper_reload(&d->boot, d->config);
     enum fc_err err = fc_core_set_hubs(d->core, (const char *const *)(void *)d->config->hubs,

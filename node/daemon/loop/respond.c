@@ -1,9 +1,9 @@
 /* Responses to commands, and the handling of store write failures. */
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
+#include "store/core/replica/damage.h"
 
 enum { BACKOFF_FIRST_MS = 1000, BACKOFF_MAX_MS = 60000 };
 
@@ -12,6 +12,8 @@ void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
 {
     if (err == FC_E_MAP_FULL)
         return; /* the map has grown; the batch will be received again */
+    if (err == FC_E_CORRUPT)
+        fc_damage_report(d->replica, NULL);
     fc_alerts_store_failed(&d->troubles, err);
     fc_scrubbing_fail(&d->scrubbing, err);
     d->backoff_ms = d->backoff_ms ? 2 * d->backoff_ms : BACKOFF_FIRST_MS;
@@ -27,7 +29,7 @@ void fc_daemon_note_success(struct fc_daemon *d)
 
 /* Extends systemd's timeouts to an hour when a long blocking operation begins, and restores the
  * watchdog's when it ends. Such an operation takes time in proportion to the store's size. */
-static void extend_systemd_timeouts(const struct fc_daemon *d, bool begins)
+void fc_daemon_extend_timeouts(const struct fc_daemon *d, bool begins)
 {
     enum { HOUR_S = 3600 };
     uint64_t hour_us = HOUR_S * 1000000ull;
@@ -60,36 +62,24 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     struct fc_daemon *d = ctx;
     enum fc_verb verb;
     struct fc_span arguments;
-    char reason[FC_TIMEKEEPING_TEXT_BYTES] =
-        "the node has just started and is checking with its peers first";
     bool parsed = fc_service_parse(request, &verb, &arguments) == FC_OK;
-    bool signs = parsed && (verb == FC_VERB_AUTHOR || verb == FC_VERB_PREPARE ||
-                            verb == FC_VERB_AUTHOR_FOR || verb == FC_VERB_PREPARE_FOR);
-
-    /* Nothing is signed until the node has checked with its peers after its start (`settled`), nor
-     * while its clock is in doubt. */
-    enum fc_err refusal = signs && !d->settled ? FC_E_AGAIN : FC_OK;
-    if (signs && d->settled)
-        refusal = fc_timekeeping_check_signing(&d->service, fc_clock_mono_us(), reason);
+    fc_daemon_watch_clock(d); /* the gate must know what peers have said just now */
     /* Backups and verifications run as background jobs. Such a request gets here only if too many
      * of them are running. */
     if (fc_background_job_is_for(request)) {
-        snprintf(reason, sizeof reason, "other backups or checks of the store are in progress");
-        refusal = FC_E_AGAIN;
-    }
-    if (refusal != FC_OK) {
-        fc_service_response(refusal, reason, fc_span(NULL, 0), response);
+        fc_service_response(FC_E_AGAIN, "other backups or checks of the store are in progress",
+                            fc_span(NULL, 0), response);
         return;
     }
 
     /* A repair blocks everything else while it runs, because it may change any row. */
     bool is_repair = parsed && verb == FC_VERB_VERIFY;
     if (is_repair)
-        extend_systemd_timeouts(d, true);
+        fc_daemon_extend_timeouts(d, true);
     /* A malformed request is treated as a read, and the service answers it with an error. */
     enum fc_err err = run_request(d, parsed ? verb : FC_VERB_STATUS, request, response);
     if (is_repair)
-        extend_systemd_timeouts(d, false);
+        fc_daemon_extend_timeouts(d, false);
 
     /* FC_E_FORMAT and FC_E_VERSION are the request's fault. Any other error is the store's. */
     if (err != FC_OK && err != FC_E_FORMAT && err != FC_E_VERSION) {

@@ -241,12 +241,23 @@ static bool take_aside(void *ctx, struct fc_span request, int fd)
     return fc_background_job_take(d->aside, request, fd);
 }
 
+static bool prepare_long_read(void *ctx)
+{
+    const struct fc_daemon *d = ctx;
+    return !d->scrubbing.pass && fc_background_job_prepare_read(d->aside);
+}
+
 static enum fc_err open_clients(struct fc_daemon *d)
 {
     char *path = fc_home_path(&d->cli->home, "fedcat.sock");
     struct fc_clients_config config = {
         .path = path, .ctx = d, .answer = fc_daemon_answer, .take = take_aside};
     enum fc_err err = path ? fc_readers_create(d->replica, &d->readers) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        const struct fc_store_watch_setup setup = {&d->service, &d->log, d->readers,
+                                                   prepare_long_read, d};
+        err = fc_store_watch_create(&setup, &d->store_watch);
+    }
     if (err == FC_OK)
         err = fc_snapshots_create(&d->snapshots);
     if (err == FC_OK)
@@ -381,15 +392,11 @@ static enum fc_err start(struct fc_daemon *d)
     d->service.core = d->core;
     d->service.transport = d->transport;
     d->service.started_ms = fc_clock_wall_ms();
-    d->started_us = fc_clock_mono_us();
     d->untidy = true; /* loads that a crash cut off */
     fc_early_send_look_back(d);
     fc_daemon_announce(d);
-    d->timekeeping = (struct fc_timekeeping){
-        .service = &d->service,
-        .log = &d->log,
-        .checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000,
-    };
+    fc_timekeeping_init(&d->timekeeping, &d->service, &d->log);
+    d->peer_reports = (struct fc_peer_reports){.service = &d->service, .log = &d->log};
     d->troubles = (struct fc_alerts){.service = &d->service, .log = &d->log};
     d->erasure = (struct fc_erasure_schedule){.home = &d->cli->home, .log = &d->log};
     fc_space_watch_init(&d->space, &d->service, &d->log);
@@ -432,9 +439,11 @@ static void finish(struct fc_daemon *d)
     fc_upkeep_finish(&d->upkeep);
     fc_space_watch_finish(&d->space);
     fc_alerts_finish(&d->troubles);
+    fc_peer_reports_finish(&d->peer_reports);
     fc_governance_watch_finish(&d->governance);
     fc_early_lists_finish(&d->service.early_lists);
     fc_author_places_finish(&d->key_places);
+    fc_store_watch_destroy(d->store_watch);
     fc_readers_destroy(d->readers);
     fc_core_destroy(d->core);
     fc_transport_destroy(d->transport);

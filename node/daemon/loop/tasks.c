@@ -8,8 +8,10 @@
  * `judging` the validation against the rules, `telling` the changelog writer, and `front` the HTTP
  * server. */
 #include "node/control/render/show.h"
+#include "node/control/rpc/signing.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
+#include "store/core/replica/damage.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
 
@@ -22,7 +24,6 @@ enum {
     UNMERGED_HIGH = 224,
     PURGE_SOON_MS = 3,
     ARRIVAL_BURST_MS = 1000, /* how long after an arrival more are expected */
-    SETTLE_MS = 3000,        /* after a start, how long to wait for a peer before signing */
     RECHECK_MS = 1000,
     SNAPSHOT_MS = 10, /* minimum time between status snapshots */
     STATUS_INTERVAL_US = 5 * 1000 * 1000,
@@ -60,24 +61,17 @@ static enum fc_changelog_load current_load(const struct fc_daemon *d, uint64_t n
                                                             : FC_CHANGELOG_LOAD_IDLE;
 }
 
-/* Sets `settled`, which allows signing, and checks the clock and the alerts.
- *
- * If the machine was restored from a disk snapshot, the node could sign a version of its feed for a
- * second time. It can detect that only when a peer holds more of the feed than it does. So after a
- * start, signing waits for a peer, for at most SETTLE_MS, unless there can be none. */
+void fc_daemon_watch_clock(struct fc_daemon *d)
+{
+    (void)fc_timekeeping_run(&d->timekeeping, d->config);
+}
+
+/* Updates the signing gate, and checks what the operator should be warned of. */
 static enum fc_err check_readiness(struct fc_daemon *d, uint64_t now_us)
 {
-    struct fc_core_status status = {0};
-    if (!d->settled) /* skipped later, because it visits every link */
-        fc_core_get_status(d->core, &status);
-    bool alone = fc_bootstrapper_is_empty(&d->boot) &&
-                 fc_ledger_node_count(fc_replica_ledger(d->replica)) <= 1;
-    bool was_settled = d->settled;
-    d->settled = d->settled || alone || status.in_sync_with > 0 ||
-                 now_us - d->started_us > SETTLE_MS * 1000ull;
-    if (d->settled && !was_settled)
-        d->timekeeping.next_us = 0; /* check the clock before anything is signed */
-    fc_timekeeping_run(&d->timekeeping, now_us);
+    fc_daemon_watch_clock(d);
+    fc_harvests_allow(d->harvests, fc_signing_check(&d->service, FC_GATE_LOCAL).is_allowed);
+    fc_peer_reports_run(&d->peer_reports, now_us);
     /* If disk space was freed, end the back-off so that writes are tried again at once. */
     if (fc_alerts_run(&d->troubles, now_us))
         fc_daemon_note_success(d);
@@ -191,7 +185,7 @@ static enum fc_err watch_privacy(struct fc_daemon *d, uint64_t now_us)
 static enum fc_err run_periodic_signing(struct fc_daemon *d, uint64_t now_us)
 {
     (void)now_us;
-    return fc_upkeep_run(&d->upkeep, fc_clock_wall_ms(), d->settled);
+    return fc_upkeep_run(&d->upkeep);
 }
 
 static uint64_t purge_due_us(const struct fc_daemon *d)
@@ -252,6 +246,28 @@ static enum fc_err scrub(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
+static uint64_t store_watch_due_us(const struct fc_daemon *d)
+{
+    return fc_store_watch_due_us(d->store_watch);
+}
+
+static enum fc_err watch_store(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_store_watch_run(d->store_watch, d->config, now_us);
+    fc_background_job_note_reader(d->aside, fc_store_watch_is_reading(d->store_watch));
+    return FC_OK;
+}
+
+static enum fc_err repair_store(struct fc_daemon *d, uint64_t now_us)
+{
+    if (!fc_store_watch_needs_repair(d->store_watch, now_us) || fc_background_job_busy(d->aside))
+        return FC_OK;
+    fc_daemon_extend_timeouts(d, true);
+    const enum fc_err err = fc_store_watch_repair(d->store_watch, now_us);
+    fc_daemon_extend_timeouts(d, false);
+    return err;
+}
+
 static uint64_t validate_due_us(const struct fc_daemon *d)
 {
     return fc_judging_due_us(d->judging);
@@ -272,9 +288,8 @@ static enum fc_err update_offers(struct fc_daemon *d, uint64_t now_us)
 {
     fc_offer_worker_run(d->offers, now_us);
     /* If an issuer's status list is no longer in any feed ("uncarried"), the node publishes it
-     * again. That signs a delta, so it waits until signing is allowed and the clock is not
-     * ahead. */
-    if (!d->settled || d->service.clock.view == FC_CLOCK_AHEAD)
+     * again. That signs a delta, so it waits for the gate. */
+    if (!fc_signing_check(&d->service, FC_GATE_LOCAL).is_allowed)
         return FC_OK;
     return fc_list_republisher_run(&d->lists, &d->service, &d->log,
                                    fc_offer_worker_uncarried_list(d->offers), now_us);
@@ -291,7 +306,7 @@ static enum fc_err write_changelog(struct fc_daemon *d, uint64_t now_us)
     d->telling.interop = d->front.interop;
     if (!changelog_has_readers(d))
         return FC_OK;
-    return fc_changelog_writer_run(&d->telling, now_us, current_load(d, now_us));
+    return fc_changelog_writer_run(&d->telling, &d->service.gate, now_us, current_load(d, now_us));
 }
 
 static uint64_t views_due_us(const struct fc_daemon *d)
@@ -381,6 +396,8 @@ static const struct task {
     {build_index, index_due_us, .writes = true, "cannot rebuild the search index"},
     {update_offers, offers_due_us, .writes = true},
     {scrub, scrub_due_us, .writes = true},
+    {watch_store, store_watch_due_us},
+    {repair_store, .writes = true},
     {validate, validate_due_us, .writes = true},
     {write_changelog, changelog_due_us, .writes = true,
      "cannot update the change log (/ldes, /oai)"},
@@ -407,6 +424,8 @@ void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write)
         if (now_us < *resume_us || (tasks[i].writes && (!may_write || d->lost)))
             continue;
         const enum fc_err err = tasks[i].run(d, now_us);
+        if (err == FC_E_CORRUPT)
+            fc_damage_report(d->replica, NULL);
         if (err != FC_OK && !tasks[i].failure) {
             fc_daemon_note_failure(d, err);
             d->lost = true; /* the core must be told that a transaction was lost */

@@ -39,14 +39,14 @@ uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *writer)
 
 /* *took_us excludes the commit, whose cost hardly depends on the batch size. */
 static enum fc_err write_batch(struct fc_changelog_writer *writer, uint32_t entries,
-                               uint64_t *took_us)
+                               uint64_t time_ms, uint64_t *took_us)
 {
     struct fc_replica *replica = writer->replica;
     enum fc_err err = fc_service_begin(replica, RESERVE_BYTES);
     if (err != FC_OK)
         return err;
     uint64_t start_us = fc_clock_mono_us();
-    err = fc_changelog_write_batch(replica, &writer->position, fc_clock_wall_ms() * 1000, entries,
+    err = fc_changelog_write_batch(replica, &writer->position, time_ms * 1000, entries,
                                    &writer->more);
     *took_us = fc_clock_mono_us() - start_us;
     return fc_service_end(replica, err);
@@ -65,12 +65,16 @@ static uint32_t next_batch_size(uint32_t entries, uint64_t target_us, uint64_t t
 /* Runs one batch if it is due and the load allows it. There are two batch sizes, which adapt
  * separately: one for short batches between single writes, and one for all others. If a backlog
  * remains, the size that was used is adjusted to the time that the batch took. */
-enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t now_us,
-                                    enum fc_changelog_load load)
+enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, const struct fc_gate *gate,
+                                    uint64_t now_us, enum fc_changelog_load load)
 {
     if (now_us < fc_changelog_writer_due_us(writer))
         return FC_OK;
-    if (load == FC_CHANGELOG_LOAD_LONG_READ ||
+    /* The log's times never decrease, so one that is too late would misdate all that follow. */
+    const struct fc_gate_verdict verdict =
+        fc_gate_check(gate, FC_GATE_TIMESTAMP, now_us, fc_clock_wall_ms());
+    writer->position.keeps_expired = verdict.state != FC_GATE_OPEN;
+    if (!verdict.is_allowed || load == FC_CHANGELOG_LOAD_LONG_READ ||
         (load == FC_CHANGELOG_LOAD_BULK && now_us < writer->ended_us + BULK_US)) {
         writer->next_us = writer->recheck_us = now_us + WAIT_US;
         return FC_OK;
@@ -87,7 +91,7 @@ enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t
     /* Tell the HTTP side that a batch is running (UINT64_MAX), and afterwards when it ended. */
     if (writer->interop)
         fc_interop_set_log_busy_until(writer->interop, UINT64_MAX);
-    enum fc_err err = write_batch(writer, *entries, &took_us);
+    enum fc_err err = write_batch(writer, *entries, verdict.time_ms, &took_us);
     if (writer->interop)
         fc_interop_set_log_busy_until(writer->interop, fc_clock_wall_ms());
 

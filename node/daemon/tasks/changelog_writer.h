@@ -3,6 +3,7 @@
 #ifndef FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 #define FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 
+#include "net/core/signing_gate.h"
 #include "node/http/interop/interop.h"
 #include "store/derived/changelog/writer.h"
 
@@ -37,8 +38,9 @@ enum fc_changelog_load {
     FC_CHANGELOG_LOAD_LONG_READ,
 };
 
-/* Runs a batch if one is due, in its own transaction. */
-FC_MUST_USE enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, uint64_t now_us,
+/* Runs a batch if one is due and the clock is not in doubt, in its own transaction. */
+FC_MUST_USE enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer,
+                                                const struct fc_gate *gate, uint64_t now_us,
                                                 enum fc_changelog_load load);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "node/control/oversight/findings.h"
 #include "node/control/rpc/health.h"
-#include "node/os/clock.h"
+#include "node/control/rpc/signing.h"
 #include "node/state/home/feed_owners.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/key_set.h"
@@ -130,17 +130,18 @@ static void log_findings(struct fc_governance_watch *watch, uint64_t now_ms)
 }
 
 /* Records new impositions and the operator, and pins the charters that are due. It does so only
- * while the node is in sync, and pins only while the node's clock agrees with its peers'. */
-static enum fc_err record_changes(struct fc_governance_watch *watch, uint64_t now_ms)
+ * while the node is in sync, and pins only while the signing gate is open. */
+static enum fc_err record_changes(struct fc_governance_watch *watch,
+                                  const struct fc_gate_verdict *verdict)
 {
+    const uint64_t now_ms = verdict->time_ms;
     const struct fc_service *service = watch->service;
     /* The check below updates its argument. Use a copy, so that a change is found again if it
      * cannot be recorded now. */
     struct fc_ledger_id seen = watch->remembered;
     const bool changed = fc_feed_owners_ledger_changed(fc_replica_ledger(service->replica), &seen);
-    const bool settling_due =
-        service->clock.view == FC_CLOCK_GOOD &&
-        fc_settling_is_due(service->replica, now_ms, service->settle_after_ms);
+    const bool settling_due = verdict->is_allowed && fc_settling_is_due(service->replica, now_ms,
+                                                                        service->settle_after_ms);
     if ((!changed && !settling_due) || !fc_health_is_in_sync(service))
         return FC_OK;
     if (changed) {
@@ -160,13 +161,13 @@ enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t 
     if (now_us < watch->next_us)
         return FC_OK;
     watch->next_us = now_us + RUN_US;
-    const uint64_t now_ms = fc_clock_wall_ms();
-    const enum fc_err err = record_changes(watch, now_ms);
+    const struct fc_gate_verdict verdict = fc_signing_check(watch->service, FC_GATE_UNATTENDED);
+    const enum fc_err err = record_changes(watch, &verdict);
     if (fc_feed_owners_ledger_changed(fc_replica_ledger(watch->service->replica),
                                       &watch->reported) ||
         now_us >= watch->report_us) {
         watch->report_us = now_us + REPORT_US;
-        log_findings(watch, now_ms);
+        log_findings(watch, verdict.time_ms);
     }
     return err;
 }

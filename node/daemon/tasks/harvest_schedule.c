@@ -41,9 +41,9 @@ struct fc_harvests {
     const struct fc_home *home;
     const struct fc_log *log;
     struct fc_thread thread;
-    pthread_mutex_t mutex; /* guards `stop` */
+    pthread_mutex_t mutex; /* guards `stop` and `is_allowed` */
     pthread_cond_t wake;
-    bool stop;
+    bool stop, is_allowed;
     bool catching_up; /* the node runs only for a restore or takeover */
     struct running running[FC_HARVESTS_MAX];
     struct due *due; /* as of the last listing, longest waiting first */
@@ -140,9 +140,9 @@ static bool must_wait(const struct fc_harvests *harvests, const struct due *sour
 
 static void start_harvest(struct fc_harvests *harvests, const struct due *source)
 {
-    const char *const arguments[] = {"fedcat",     "source",      "run",
-                                     source->name, "--home",      harvests->home->path,
-                                     "--quiet",    "--scheduled", NULL};
+    const char *const arguments[] = {"fedcat",     "source",       "run",
+                                     source->name, "--home",       harvests->home->path,
+                                     "--quiet",    "--unattended", NULL};
     for (size_t i = 0; i < FC_HARVESTS_MAX; i++) {
         struct running *running = &harvests->running[i];
         if (running->pid > 0)
@@ -262,12 +262,13 @@ static void *scheduler_main(void *arg)
     warn_of_unconfirmed_sources(harvests);
     pthread_mutex_lock(&harvests->mutex);
     while (!harvests->stop) {
+        const bool is_allowed = harvests->is_allowed;
         pthread_mutex_unlock(&harvests->mutex);
         (void)reap(harvests);
-        const bool sources_wait = run_due(harvests);
+        const bool sources_wait = is_allowed && run_due(harvests);
         const struct timespec until = deadline_after(sources_wait ? BUSY_MS : POLL_MS);
         pthread_mutex_lock(&harvests->mutex);
-        if (!harvests->stop)
+        if (!harvests->stop && harvests->is_allowed == is_allowed)
             (void)pthread_cond_timedwait(&harvests->wake, &harvests->mutex, &until);
     }
     pthread_mutex_unlock(&harvests->mutex);
@@ -300,6 +301,15 @@ enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *
     }
     *out = harvests;
     return FC_OK;
+}
+
+void fc_harvests_allow(struct fc_harvests *harvests, bool is_allowed)
+{
+    pthread_mutex_lock(&harvests->mutex);
+    if (is_allowed != harvests->is_allowed)
+        pthread_cond_signal(&harvests->wake);
+    harvests->is_allowed = is_allowed;
+    pthread_mutex_unlock(&harvests->mutex);
 }
 
 void fc_harvests_destroy(struct fc_harvests *harvests)

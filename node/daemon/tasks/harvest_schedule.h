@@ -16,6 +16,9 @@ struct fc_harvests;
 FC_MUST_USE enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *log,
                                            struct fc_harvests **harvests);
 
+/* No harvest starts until this allows it. Those that run are left to finish. */
+void fc_harvests_allow(struct fc_harvests *harvests, bool is_allowed);
+
 /* Stops running harvests; they resume later. Accepts NULL. */
 void fc_harvests_destroy(struct fc_harvests *harvests);
 

@@ -5,7 +5,7 @@
 
 #include "node/control/rpc/expiring_certificates.h"
 #include "node/control/rpc/message.h"
-#include "node/daemon/tasks/timekeeping.h"
+#include "node/control/rpc/signing.h"
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
 #include "node/state/home/certificate_expiry.h"
@@ -39,6 +39,7 @@ void fc_upkeep_init(struct fc_upkeep *upkeep, struct fc_service *service,
         .start_ms = now_ms,
     };
     service->group_checks = &upkeep->groups.checks;
+    fc_clone_watch_init(&upkeep->clones, service, log);
 }
 
 void fc_upkeep_finish(struct fc_upkeep *upkeep)
@@ -46,6 +47,7 @@ void fc_upkeep_finish(struct fc_upkeep *upkeep)
     fc_heartbeats_finish(&upkeep->beating);
     fc_group_keeper_finish(&upkeep->groups);
     fc_label_reminder_finish(&upkeep->labels);
+    fc_clone_watch_finish(&upkeep->clones);
 }
 
 static bool store_failed(enum fc_err err)
@@ -107,7 +109,7 @@ static enum fc_err submit(const struct fc_upkeep *upkeep, const struct fc_buf *r
     return err == FC_OK ? code : err;
 }
 
-static enum fc_err sign_descriptor(const struct fc_upkeep *upkeep, const struct fc_keyfile *key,
+static enum fc_err sign_descriptor(struct fc_upkeep *upkeep, const struct fc_keyfile *key,
                                    const struct fc_hash *participant, uint64_t seq, uint64_t now_ms)
 {
     const struct fc_service *service = upkeep->service;
@@ -127,6 +129,8 @@ static enum fc_err sign_descriptor(const struct fc_upkeep *upkeep, const struct 
     enum fc_err err = fc_descriptor_body(&descriptor, &body);
     if (err == FC_OK) {
         err = fc_record_sign(FC_RECORD_DESCRIPTOR, fc_buf_span(&body), &key->sign, &record);
+        upkeep->descriptor = fc_record_hash(FC_RECORD_DESCRIPTOR, fc_buf_span(&body));
+        upkeep->descriptor_us = fc_clock_mono_us();
     }
     if (err == FC_OK) {
         err = submit(upkeep, &record, now_ms);
@@ -134,6 +138,24 @@ static enum fc_err sign_descriptor(const struct fc_upkeep *upkeep, const struct 
     fc_buf_finish(&body);
     fc_buf_finish(&record);
     return err;
+}
+
+/* Whether to sign over the standing descriptor now. If that has displaced one of this process, a
+ * clone with another address may be doing the same, so the pauses double up to an hour. */
+static bool may_replace(struct fc_upkeep *upkeep, const struct fc_held *standing)
+{
+    const uint64_t hour_us = 3600ULL * 1000 * 1000;
+    if (upkeep->descriptor_us == 0 || fc_hash_eq(&standing->record.hash, &upkeep->descriptor)) {
+        return true;
+    }
+    bool is_cloned = fc_signing_check(upkeep->service, FC_GATE_UNATTENDED).state == FC_GATE_CLONED;
+    uint64_t pause_us = is_cloned ? hour_us : upkeep->descriptor_pause_us;
+    if (fc_clock_mono_us() < upkeep->descriptor_us + pause_us) {
+        return false;
+    }
+    pause_us = 2 * pause_us + CHECK_MS * 1000;
+    upkeep->descriptor_pause_us = pause_us < hour_us ? pause_us : hour_us;
+    return true;
 }
 
 static enum fc_err keep_descriptor(struct fc_upkeep *upkeep, uint64_t now_ms)
@@ -146,13 +168,15 @@ static enum fc_err keep_descriptor(struct fc_upkeep *upkeep, uint64_t now_ms)
     if (now_ms < upkeep->descriptor_next_ms || !find_operator(upkeep, &key, &owner)) {
         return FC_OK;
     }
+    fc_clone_watch_run(&upkeep->clones, &key.public_key);
     enum fc_err err =
         fc_ledger_own_node(fc_replica_ledger(service->replica), &service->node_key, &owner.id, &node);
     bool mine = err == FC_OK && fc_hash_eq(&node.participant, &owner.id);
     if (mine && node.descriptor) {
         seq = node.descriptor->descriptor.seq + 1;
     }
-    if (mine && node.descriptor && same_place(upkeep, &node)) {
+    if (mine && node.descriptor &&
+        (same_place(upkeep, &node) || !may_replace(upkeep, node.descriptor))) {
         fc_keyfile_wipe(&key);
         return FC_OK;
     }
@@ -170,7 +194,7 @@ static enum fc_err keep_descriptor(struct fc_upkeep *upkeep, uint64_t now_ms)
     return store_failed(err) ? err : FC_OK;
 }
 
-static enum fc_err write_checkpoint(const struct fc_upkeep *upkeep, const struct fc_keyfile *key,
+static enum fc_err write_checkpoint(struct fc_upkeep *upkeep, const struct fc_keyfile *key,
                                     const struct fc_hash *participant, uint64_t now_ms)
 {
     struct fc_buf body = {0}, record = {0};
@@ -180,6 +204,7 @@ static enum fc_err write_checkpoint(const struct fc_upkeep *upkeep, const struct
         err = fc_record_sign(FC_RECORD_CHECKPOINT, fc_buf_span(&body), &key->sign, &record);
     }
     if (err == FC_OK) {
+        fc_clone_watch_add_own(&upkeep->clones, fc_buf_span(&record));
         err = submit(upkeep, &record, now_ms);
     }
     fc_buf_finish(&body);
@@ -325,8 +350,10 @@ static void count_changes(struct fc_upkeep *upkeep, uint64_t pause_ms, uint64_t 
     }
 }
 
-enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settled)
+enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep)
 {
+    const struct fc_gate_verdict verdict = fc_signing_check(upkeep->service, FC_GATE_LOCAL);
+    const uint64_t now_ms = verdict.time_ms;
     const struct fc_ledger *ledger = fc_replica_ledger(upkeep->service->replica);
     const uint64_t pause_ms = SCAN_MS_PER_MEMBER * fc_ledger_participant_count(ledger);
     count_changes(upkeep, pause_ms, now_ms); /* in every turn, so that there are few to read */
@@ -334,24 +361,25 @@ enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settle
         upkeep->next_ms = upkeep->descriptor_next_ms = upkeep->checkpoint_due_ms = 0;
         upkeep->start_ms = now_ms;
     }
-    if (now_ms < upkeep->next_ms) {
+    if (now_ms < upkeep->next_ms && (upkeep->was_allowed || !verdict.is_allowed)) {
         return FC_OK;
     }
     upkeep->next_ms = now_ms + CHECK_MS;
+    upkeep->was_allowed = verdict.is_allowed;
     tell_endings(upkeep, now_ms);
     fc_label_reminder_run(&upkeep->labels, upkeep->service, upkeep->log, now_ms);
     enum fc_err err = keep_descriptor(upkeep, now_ms);
-    if (err == FC_OK && settled && upkeep->service->clock.view != FC_CLOCK_AHEAD) {
+    if (err == FC_OK && verdict.is_allowed) {
         err = fc_group_keeper_run(&upkeep->groups, upkeep->changes, pause_ms, now_ms);
-        err = err == FC_OK ? fc_heartbeats_run(&upkeep->beating, now_ms) : err;
+    }
+    if (err == FC_OK && verdict.state == FC_GATE_OPEN) {
+        err = fc_heartbeats_run(&upkeep->beating, now_ms);
     }
     if (err == FC_OK) {
-        bool may_publish = settled && upkeep->service->clock.view != FC_CLOCK_AHEAD;
-        err = fc_rules_carrier_run(&upkeep->rules, upkeep->service, upkeep->log, may_publish,
-                                   upkeep->changes, now_ms);
+        err = fc_rules_carrier_run(&upkeep->rules, upkeep->service, upkeep->log,
+                                   verdict.is_allowed, upkeep->changes, now_ms);
     }
-    if (err == FC_OK && settled &&
-        fc_timekeeping_may_witness(upkeep->service, fc_clock_mono_us())) {
+    if (err == FC_OK && verdict.state == FC_GATE_OPEN) {
         err = keep_checkpoints(upkeep, now_ms);
     }
     return err;

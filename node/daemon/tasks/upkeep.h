@@ -3,6 +3,7 @@
 #ifndef FC_NODE_DAEMON_TASKS_UPKEEP_H
 #define FC_NODE_DAEMON_TASKS_UPKEEP_H
 
+#include "node/daemon/tasks/clone_watch.h"
 #include "node/daemon/tasks/group_refresh.h"
 #include "node/daemon/tasks/heartbeat.h"
 #include "node/daemon/tasks/label_reminder.h"
@@ -18,7 +19,12 @@ struct fc_upkeep {
     struct fc_rules_carrier rules;
     struct fc_group_keeper groups;
     struct fc_label_reminder labels;
+    struct fc_clone_watch clones;
     uint64_t start_ms, next_ms, descriptor_next_ms;
+    /* The last descriptor that was signed here, when, and how long another one may then stand. */
+    struct fc_hash descriptor;
+    uint64_t descriptor_us, descriptor_pause_us;
+    bool was_allowed;           /* to sign, at the last run; a gate that opens is used at once */
     uint64_t checkpoint_due_ms; /* 0: to be worked out */
     uint64_t ending_next_ms;    /* when certificates that end are told again */
     /* Groups and rules are checked by a scan of all feeds, whenever `changes` has grown. */
@@ -29,8 +35,8 @@ struct fc_upkeep {
 void fc_upkeep_init(struct fc_upkeep *upkeep, struct fc_service *service,
                     const struct fc_config *config, const struct fc_log *log, uint64_t now_ms);
 void fc_upkeep_finish(struct fc_upkeep *upkeep); /* all zero is fine */
-/* Does what is due, each in a transaction of its own; service->changed is set by what was taken in.
- * `settled`: the node knows what its peers hold of its own feeds. Store errors. */
-FC_MUST_USE enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settled);
+/* Does what is due and what the signing gate allows, each in a transaction of its own;
+ * service->changed is set by what was taken in. Store errors. */
+FC_MUST_USE enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep);
 
 #endif

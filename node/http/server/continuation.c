@@ -51,6 +51,17 @@ static enum fc_err answer_from_snapshot(struct fc_http_call *call, enum fc_verb 
     return err;
 }
 
+bool fc_http_trusts_clock(const struct fc_http_call *call)
+{
+    struct fc_snapshots *snapshots = call->server->setup.snapshots;
+    if (!snapshots)
+        return true;
+    const struct fc_gate gate = fc_snapshots_gate(snapshots);
+    const struct fc_gate_verdict verdict =
+        fc_gate_check(&gate, FC_GATE_TIMESTAMP, fc_clock_mono_us(), call->now_ms);
+    return gate.is_running && verdict.is_allowed && verdict.time_ms == call->now_ms;
+}
+
 /* Answers a status request from the snapshot if possible, and otherwise asks the daemon. */
 void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *then)
 {

@@ -170,6 +170,8 @@ uint64_t fc_http_now_ms(const struct fc_http_call *call);
 const struct fc_home *fc_http_home(const struct fc_http_call *call);
 /* The conditions that the running node has posted (node/state/conditions/board.h); or NULL. */
 struct fc_board *fc_http_board(const struct fc_http_call *call);
+/* Whether the request's time may be put into something that lasts (FC_GATE_TIMESTAMP). */
+bool fc_http_trusts_clock(const struct fc_http_call *call);
 /* NAME in keys/feed-NAME.key of the node's operator; or NULL. */
 const char *fc_http_operator_name(const struct fc_http_call *call);
 /* http.witnesses of the configuration. */

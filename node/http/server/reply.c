@@ -8,6 +8,7 @@
 
 #include "node/http/server/inside.h"
 #include "node/os/gzip.h"
+#include "store/core/replica/damage.h"
 #include "store/index/postings/rebuild.h"
 #include "store/util/append.h"
 #include "store/util/pack.h"
@@ -109,10 +110,10 @@ unsigned fc_http_status_of(enum fc_err err)
     case FC_E_LOCKED:
     case FC_E_CLOSED:
     case FC_E_MAP_FULL:
+    case FC_E_CORRUPT: /* the node heals it, and other nodes have the same catalogue */
         return 503;
     case FC_E_NOMEM:
     case FC_E_IO:
-    case FC_E_CORRUPT:
         return 500;
     }
     return 500;
@@ -286,6 +287,11 @@ void fc_http_fail(struct fc_http_call *call, unsigned status, const char *code, 
 
 void fc_http_fail_err(struct fc_http_call *call, enum fc_err err, const char *what)
 {
+    if (err == FC_E_CORRUPT) {
+        fc_http_set(call, "Retry-After", "10");
+        if (call->replica)
+            fc_damage_report(call->replica, NULL);
+    }
     fc_http_fail(call, fc_http_status_of(err), fc_err_name(err), "%s%s%s.", what ? what : "",
                  what ? ": " : "", fc_err_text(err));
 }

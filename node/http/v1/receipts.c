@@ -76,6 +76,11 @@ void fc_api_get_receipt(struct fc_http_call *call)
         return;
     }
 
+    if (!fc_http_trusts_clock(call)) {
+        fc_http_set(call, "Retry-After", "30");
+        fc_http_fail(call, 503, "CLOCK", "The node signs no receipts while its clock is in doubt.");
+        return;
+    }
     if (fc_http_again(call, FC_RECEIPT_MEDIA_TYPE))
         return; /* answered from the response cache */
     struct fc_replica *replica = fc_http_replica(call);

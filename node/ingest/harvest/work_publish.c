@@ -182,7 +182,9 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
 enum fc_err fc_work_connect(const struct fc_harvest_work *work, struct fc_publisher *publisher)
 {
     const char *as = work->source->as[0] ? work->source->as : NULL;
-    return work->options->connect(work->options->ctx, as, publisher);
+    const enum fc_err err = work->options->connect(work->options->ctx, as, publisher);
+    publisher->is_unattended = work->options->is_unattended;
+    return err;
 }
 
 enum fc_err fc_work_open_publisher(struct fc_harvest_work *work)

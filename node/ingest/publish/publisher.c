@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "node/control/cli/client_signing.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/rpc/groups/group_members.h"
 #include "node/os/clock.h"
@@ -50,8 +51,13 @@ void fc_publisher_close(struct fc_publisher *publisher)
         fc_report_warning(
             &publisher->reporter,
             "other nodes hold this feed back until %s: an earlier version was signed while "
-            "the clock was ahead. Governors can restart the feed; see fedcat status",
+            "the clock was ahead. fedcat recover leaves that date behind; see fedcat status",
             fc_date_text(until_ms, until));
+    }
+    struct fc_signing_report signing;
+    if (publisher->version != 0 && fc_client_signing(publisher->client, false, &signing) == FC_OK &&
+        signing.warning[0] && !publisher->refused) {
+        fc_report_warning(&publisher->reporter, "%s", signing.warning);
     }
     if (publisher->refused && publisher->version != 0) {
         fc_report_warning(
@@ -256,6 +262,7 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
                                    .op_count = op_count,
                                    .contents = contents,
                                    .content_count = content_count,
+                                   .is_unattended = publisher->is_unattended,
                                    .prepares = publisher->own};
     const enum fc_verb verb = fc_write_pack(&write, &batch);
     fc_label_warnings_before_write(publisher, &write);

@@ -31,6 +31,7 @@ struct fc_publisher {
     struct fc_audience audience; /* who may read what is sent; set it after opening */
     uint32_t keyless_members;    /* of the chosen group: those without a reading key */
     bool forces;                 /* may delete groups and the reading key */
+    bool is_unattended;          /* see struct fc_write; set it after opening */
     char full[200];              /* which quota an entry did not fit into, and what helps; "" */
     struct fc_label_warnings *labels; /* NULL until something is sent or previewed */
 };

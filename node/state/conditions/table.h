@@ -14,6 +14,9 @@
     X(STORE_FAILING, "store_failing", CRITICAL, 0, DETAILS_ABOVE, "FedcatDiskFull", \
       "The node cannot write to its database.", \
       "Free disk space. If there is enough, read the log.") \
+    X(STORE_DAMAGED, "store_damaged", CRITICAL, 5, DETAILS_HERE, "FedcatStoreDamaged", \
+      "The database is damaged, and the node has not been able to heal it.", \
+      "Connect the node to a peer. If that does not help, run fedcat verify --repair.") \
     X(NO_ROOM_AT_ALL, "no_room_at_all", CRITICAL, 5, DETAILS_ABOVE, "FedcatNoRoom", \
       "So many feeds wait for disk space that the node also misses other feeds and the governors' decisions.", \
       "Free disk space or enlarge the disk.") \
@@ -50,6 +53,9 @@
     X(RESTART_NEEDED, "restart_needed", WARNING, 3600, DETAILS_HERE, "FedcatSettingUnusable", \
       "A changed setting is not in force yet.", \
       "Restart the node, or undo the change.") \
+    X(STORE_REPAIRED, "store_repaired", WARNING, 0, DETAILS_HERE, "FedcatStoreDamaged", \
+      "Within the last day, the node has healed damage in its database.", \
+      "Check the machine's disk and memory.") \
     X(NO_ROOM, "no_room", WARNING, 5, DETAILS_HERE, "FedcatNoRoom", \
       "The disk is too small for the catalogue, so the node is behind on some feeds.", \
       "Free disk space or enlarge the disk; the node then catches up.") \
@@ -74,9 +80,18 @@
     X(CLOCK_DOUBTFUL, "clock_doubtful", WARNING, 300, DETAILS_ABOVE, "FedcatClock", \
       "This machine's time disagrees with that of its peers.", \
       "Set the time.") \
+    X(SIGNING_PAUSED, "signing_paused", WARNING, 0, DETAILS_HERE, "FedcatSigningPaused", \
+      "For 15 minutes, the node has signed no heartbeats or checkpoints, and started no harvests.", \
+      "Connect it to a peer, and check the time. If the time is right, run fedcat clock --confirm.") \
+    X(NODE_CLONED, "node_cloned", WARNING, 0, DETAILS_HERE, "FedcatNodeCloned", \
+      "Within the last hour, another machine seems to have run with this node's keys.", \
+      "Stop the copy. If it is not yours, replace the keys.") \
+    X(NOT_REACHABLE, "not_reachable", WARNING, 0, DETAILS_HERE, "FedcatNotReachable", \
+      "Other nodes cannot connect to the address that this node announces.", \
+      "Check the address, the firewall and any port forwarding, or announce no address.") \
     X(FEED_HELD_BACK, "feed_held_back", WARNING, 900, DETAILS_ABOVE, "FedcatFeedHeldBack", \
       "A feed's changes do not spread, because one has a date in the future.", \
-      "Wait until that date, or ask the governors to restart the feed.") \
+      "Wait until that date, or set the clock and run fedcat recover, which leaves the date behind.") \
     X(DOCUMENTS_MISSING, "documents_missing", WARNING, 21600, DETAILS_ABOVE, "FedcatContentsMissing", \
       "Some entries lack their documents.", \
       "If that lasts, ask their provider to start its node.") \
@@ -149,6 +164,9 @@
     X(BACKUP_OLD, "backup_old", WARNING, 86400, DETAILS_ABOVE, "FedcatBackupOld", \
       "The node has no recent backup.", \
       "Run fedcat backup, or with the package: sudo systemctl enable --now fedcat-backup.timer") \
+    X(FUTURE_VERSION, "future_version", INFO, 900, DETAILS_HERE, "FedcatFeedHeldBack", \
+      "A peer has a version of a feed that is dated in the future, so this node cannot accept it yet.", \
+      "If this machine's time is right, tell the feed's owner.") \
     X(SOURCE_PAUSED, "source_paused", INFO, 604800, DETAILS_HERE, "FedcatSourcePaused", \
       "A source is not being harvested, so its entries are not updated.", \
       "Resume or remove it.") \

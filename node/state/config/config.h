@@ -68,6 +68,8 @@ struct fc_config_governance {
     uint32_t settle_after_seconds; /* until the node pins an undisputed charter; 0: never */
 };
 enum { FC_CONFIG_SETTLE_AFTER_SECONDS = 14 * 24 * 3600 };
+#define FC_CONFIG_NEVER UINT32_MAX /* a duration that is written as "never" */
+
 struct fc_config {
     char **listen; /* endpoints to bind; none: the node only dials out */
     uint32_t listen_count;
@@ -88,6 +90,8 @@ struct fc_config {
     struct fc_config_sparql sparql;
     struct fc_config_log log;
     struct fc_config_http http;
+    uint32_t sign_alone_after_seconds; /* until harvests go on unconfirmed; or FC_CONFIG_NEVER */
+    uint32_t verify_every_seconds; /* between background checks of the store; or FC_CONFIG_NEVER */
     uint32_t erase_within_seconds; /* how long deleted text may stay on the disk */
     uint32_t backup_within_seconds; /* how old the last backup may be; 0: any age */
     uint32_t checkpoint_seconds;   /* between signed checkpoints, at least; 0: none */

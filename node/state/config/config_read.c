@@ -47,6 +47,7 @@ struct field {
     enum kind kind;
     uint32_t min, max;       /* bytes of a string, items of a list, or the value of a number */
     bool zero_means_default; /* for a number: 0 leaves the default in place */
+    bool allows_never;       /* for a duration: "never" is stored as FC_CONFIG_NEVER */
     bool secret;             /* its value is never quoted in a message */
     /* The syntax of a TEXT, or of a LIST's items. NULL accepts any text. */
     const struct fc_config_form *form;
@@ -87,6 +88,10 @@ static const struct field fields[] = {
     {"no_proxy", RELOAD, STORED_AS(TEXT, no_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
     {"thesauri", RELOAD, LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
     {"checkpoint_seconds", RELOAD, STORED_AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
+    {"sign_alone_after", RELOAD, STORED_AS(SECONDS, sign_alone_after_seconds), .max = UINT32_MAX,
+     .allows_never = true},
+    {"verify_every", RELOAD, STORED_AS(SECONDS, verify_every_seconds), .min = 1, .max = UINT32_MAX,
+     .allows_never = true},
     {"erase_within", RELOAD, STORED_AS(SECONDS, erase_within_seconds), .min = 2, .max = UINT32_MAX},
     {"backup_within", RELOAD, STORED_AS(SECONDS, backup_within_seconds), .max = UINT32_MAX},
     {"peers_max", RESTART, STORED_AS(COUNT, peers_max), .max = UINT32_MAX},
@@ -204,6 +209,8 @@ enum fc_err fc_config_default(struct fc_config **out)
 
     config->log = (struct fc_config_log){FC_LOG_TEXT, FC_LOG_INFO};
     config->checkpoint_seconds = 600;
+    config->sign_alone_after_seconds = 24 * 3600;
+    config->verify_every_seconds = 7 * 24 * 3600;
     config->governance.settle_after_seconds = FC_CONFIG_SETTLE_AFTER_SECONDS;
     config->erase_within_seconds = FC_CONFIG_ERASE_WITHIN_SECONDS;
     config->backup_within_seconds = FC_CONFIG_BACKUP_WITHIN_SECONDS;
@@ -341,8 +348,9 @@ static bool parse_number(const char *text, bool allow_duration, uint64_t *out)
 static enum fc_err read_number(struct reader *reader, const struct fc_yaml_node *node,
                                const struct field *field, uint32_t *out)
 {
-    uint64_t value;
-    if (!parse_number(node->text, field->kind == SECONDS, &value)) {
+    uint64_t value = FC_CONFIG_NEVER;
+    const bool is_never = field->allows_never && strcmp(node->text, "never") == 0;
+    if (!is_never && !parse_number(node->text, field->kind == SECONDS, &value)) {
         return fail(reader, node->line, "%s: '%s' is not %s", field->name, excerpt_of(node).text,
                     field->kind == SECONDS
                         ? "a duration in whole seconds, such as 90, 90 s, 2 min, 1 h or 2 d"

@@ -762,9 +762,9 @@ enum fc_err fc_changelog_write_batch(struct fc_replica *replica,
     if (err == FC_OK) /* at least as many as this batch has logged */
         err = fc_activity_index_by_participant(&writer.log, (uint64_t)entries_max + AWAITED_MAX,
                                                more);
-    if (err == FC_OK)
+    if (err == FC_OK && !position->keeps_expired)
         err = fc_activity_expire(&writer.log, EXPIRE_MAX);
-    if (err == FC_OK)
+    if (err == FC_OK && !position->keeps_expired)
         err = fc_duplicate_expire(&writer.log, EXPIRE_MAX);
     if (err == FC_OK && swept)
         err = fc_activity_prune(&writer.log);

@@ -48,6 +48,8 @@ struct fc_changelog_position {
      * `awaited[1]`. */
     struct fc_hash awaited[2];
     uint64_t received_us; /* when all decisions last had their time of receipt, or 0 */
+
+    bool keeps_expired; /* set by the caller while the clock is unconfirmed */
 };
 
 /* Processes up to about `entries_max` entries, and sets `*more` if work remains. Needs the write

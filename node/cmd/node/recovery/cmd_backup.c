@@ -8,6 +8,7 @@
 #include "node/cmd/node/recovery/backup_series.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/os/clock.h"
+#include "node/state/conditions/damage_mark.h"
 #include "node/state/conditions/last_backup.h"
 #include "store/maintenance/scrub.h"
 #include "store/util/os/path.h"
@@ -43,6 +44,8 @@ static enum fc_exit verify_copy(struct fc_cli *cli, struct fc_replica *replica)
         err = fc_replica_verify(replica, false, note_damage, NULL, &damage);
     if (err == FC_OK && !damage.text[0])
         return FC_EXIT_OK;
+    if (err == FC_OK || err == FC_E_CORRUPT)
+        fc_damage_mark_put(&cli->home, true);
     fc_cli_warn(cli,
                 "no backup was made, and the older ones are kept: the copy is damaged (%s); check "
                 "the database with fedcat verify",

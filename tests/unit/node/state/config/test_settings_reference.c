@@ -80,6 +80,7 @@ static void describe_type(struct setting *setting, const struct field *field)
         APPEND(setting->type, "%s", field->kind == SECONDS ? "duration" : "integer");
         append_range(setting, field, "");
         APPEND(setting->type, "%s", field->zero_means_default ? "; 0 means the default" : "");
+        APPEND(setting->type, "%s", field->allows_never ? ", or never" : "");
     }
 }
 

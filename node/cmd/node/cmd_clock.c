@@ -1,0 +1,68 @@
+/* `fedcat clock`: shows whether the node trusts its clock, and lets the owner vouch for it. */
+#include <inttypes.h>
+
+#include "node/control/cli/client_signing.h"
+#include "node/os/clock.h"
+#include "store/util/date.h"
+
+struct input {
+    bool confirms;
+};
+
+static const struct fc_option options[] = {
+    {"confirm", 0, NULL, "State that this machine's time is right, and resume unattended signing",
+     FC_FLAG(confirms)},
+    {0}};
+
+static enum fc_exit print_json(struct fc_cli *cli, const struct fc_signing_report *report)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_time(json, "time", fc_clock_wall_ms());
+    fc_json_uint(json, "agreeing", report->agreeing);
+    fc_json_uint(json, "disagreeing", report->disagreeing);
+    fc_json_text(json, "signing", fc_signing_state_name(report->state));
+    fc_json_text(json, "reason", report->reason);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_exit show_clock(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct fc_signing_report report;
+    char date[FC_DATE_TEXT_BYTES];
+    if (!fc_client_running(client)) {
+        fc_cli_warn(cli, "the node is not running, so it has no peers to compare its clock with");
+        return FC_EXIT_BUSY;
+    }
+    const enum fc_err err = fc_client_signing(client, input->confirms, &report);
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, "clock");
+    if (cli->json)
+        return print_json(cli, &report);
+
+    printf("time        %s\n", fc_date_text(fc_clock_wall_ms(), date));
+    printf("operators   %" PRIu32 " agree, %" PRIu32 " disagree\n", report.agreeing,
+           report.disagreeing);
+    if (report.state == FC_GATE_OPEN)
+        puts("signing     runs");
+    else
+        printf("signing     paused: %s\n", report.reason);
+    return FC_EXIT_OK;
+}
+
+const struct fc_command fc_command_clock = {
+    .name = "clock",
+    .summary = "Compare this machine's time with that of its peers, or confirm it",
+    .help = "After a start or a jump of the clock, a node signs nothing by itself until peers have "
+            "confirmed its time and that its feeds are up to date. Use --confirm if no peer can, "
+            "or if the only peer's clock is wrong. Do not use it after a rollback to a disk "
+            "snapshot: the node could then fork its own feed. A confirmation lasts until the next "
+            "start or jump.",
+    .example = "fedcat clock --confirm",
+    .options = options,
+    .input = &(struct input){0},
+    .work = show_clock,
+    .run = fc_client_run_command,
+};

@@ -1,0 +1,193 @@
+#include "node/control/rpc/signing.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "node/control/rpc/call.h"
+#include "node/os/clock.h"
+#include "store/util/date.h"
+
+enum {
+    COMMAND_WAIT_US = 15 * 1000 * 1000, /* the longest that a command waits */
+    MINUTE_US = 60 * 1000 * 1000,
+    REPORT_FIELDS = 7,
+};
+
+struct fc_gate_verdict fc_signing_check(const struct fc_service *service, enum fc_gate_work work)
+{
+    return fc_gate_check(&service->gate, work, fc_clock_mono_us(), fc_clock_wall_ms());
+}
+
+const char *fc_signing_state_name(enum fc_gate_state state)
+{
+    static const char *const names[] = {[FC_GATE_OPEN] = "open",
+                                        [FC_GATE_UNCONFIRMED] = "unconfirmed",
+                                        [FC_GATE_JUMPED] = "clock_jumped",
+                                        [FC_GATE_CLOCK_AHEAD] = "clock_ahead",
+                                        [FC_GATE_CLONED] = "cloned"};
+    return names[state];
+}
+
+/* -- explanations ------------------------------------------------------------------------------ */
+
+/* Says what a gate that is unconfirmed or has seen a jump still waits for. */
+static void describe_wait(const struct fc_gate *gate, const char *prefix,
+                          char out[FC_SIGNING_TEXT_BYTES])
+{
+    const uint64_t wall_ms = fc_clock_wall_ms();
+    const struct fc_core_clock clock = fc_gate_clock(gate, wall_ms);
+    char own[FC_DATE_TEXT_BYTES], others[FC_DATE_TEXT_BYTES];
+    const char *text = "it waits up to 30 s for a second peer";
+    if (clock.view != FC_CLOCK_GOOD) {
+        (void)snprintf(out, FC_SIGNING_TEXT_BYTES,
+                       "%sthis node's clock shows %s, but the latest time from peers is %s", prefix,
+                       fc_date_text(wall_ms, own), fc_date_text(clock.others_ms, others));
+        return;
+    }
+    if (!gate->config.expects_peers)
+        text = "a node without peers waits up to 13 min for its clock to be corrected";
+    else if (!gate->evidence.has_peer)
+        text = "no peer has confirmed this node's clock, or that its feeds are up to date";
+    else if (!gate->evidence.is_time_confirmed)
+        text = "no peer has confirmed this node's clock";
+    (void)snprintf(out, FC_SIGNING_TEXT_BYTES, "%s%s", prefix, text);
+}
+
+const char *fc_signing_reason(const struct fc_service *service, char out[FC_SIGNING_TEXT_BYTES])
+{
+    out[0] = 0;
+    switch (fc_signing_check(service, FC_GATE_UNATTENDED).state) {
+    case FC_GATE_OPEN:
+        break;
+    case FC_GATE_UNCONFIRMED:
+    case FC_GATE_CLOCK_AHEAD:
+        describe_wait(&service->gate, "", out);
+        break;
+    case FC_GATE_JUMPED:
+        describe_wait(&service->gate, "the clock has jumped, and ", out);
+        break;
+    case FC_GATE_CLONED:
+        (void)snprintf(out, FC_SIGNING_TEXT_BYTES, "another machine signs with this node's keys");
+        break;
+    }
+    return out;
+}
+
+const char *fc_signing_warning(const struct fc_service *service, char out[FC_SIGNING_TEXT_BYTES])
+{
+    const struct fc_gate *gate = &service->gate;
+    const enum fc_gate_state state = fc_signing_check(service, FC_GATE_COMMAND).state;
+    char reason[FC_SIGNING_TEXT_BYTES];
+    /* One peer's word is enough here, and a node without peers has nobody to conflict with. */
+    const bool is_confirmed = (gate->evidence.has_peer && gate->evidence.is_time_confirmed) ||
+                              !gate->config.expects_peers;
+    out[0] = 0;
+    if (state == FC_GATE_CLONED || (state != FC_GATE_OPEN && !is_confirmed))
+        (void)snprintf(out, FC_SIGNING_TEXT_BYTES, "signed, although %.280s",
+                       fc_signing_reason(service, reason));
+    return out;
+}
+
+/* -- the write path ---------------------------------------------------------------------------- */
+
+static enum fc_err refuse_clock_ahead(const struct fc_core_clock *clock,
+                                      char refusal[FC_SIGNING_TEXT_BYTES])
+{
+    char own[FC_DATE_TEXT_BYTES], others[FC_DATE_TEXT_BYTES], wait[64] = "";
+    /* `until_us` is when the doubt expires by itself. It is 0 if peers have since signed earlier
+     * times, which confirms that this clock is ahead. */
+    const uint64_t now_us = fc_clock_mono_us();
+    const uint64_t left_us = clock->until_us > now_us ? clock->until_us - now_us : 0;
+    if (left_us > 0)
+        (void)snprintf(wait, sizeof wait, ", or wait up to %" PRIu64 " min",
+                       (left_us / MINUTE_US) + 1);
+    (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES,
+                   "signing is suspended: this node's clock shows %s, but the latest signature "
+                   "from peers is dated %s; set the clock. If it is correct, run fedcat clock "
+                   "--confirm%s",
+                   fc_date_text(fc_clock_wall_ms(), own), fc_date_text(clock->others_ms, others),
+                   wait);
+    return left_us > 0 && left_us <= COMMAND_WAIT_US ? FC_E_AGAIN : FC_E_FUTURE;
+}
+
+static enum fc_err check_feed(const struct fc_core *core, const struct fc_hash *participant,
+                              char refusal[FC_SIGNING_TEXT_BYTES])
+{
+    const enum fc_err err = fc_gate_check_feed(core, participant);
+    if (err != FC_OK)
+        (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES, "a peer has a newer version of this feed%s",
+                       err == FC_E_AGAIN
+                           ? ", which the node must fetch first"
+                           : " that is dated in the future; check this machine's clock. If it is "
+                             "correct, replace the key with fedcat recover");
+    return err;
+}
+
+enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work work,
+                             const struct fc_hash *participant, uint64_t *time_ms,
+                             char refusal[FC_SIGNING_TEXT_BYTES])
+{
+    char reason[FC_SIGNING_TEXT_BYTES];
+    if (!service->gate.is_running)
+        return FC_OK;
+    const struct fc_gate_verdict verdict = fc_signing_check(service, work);
+    *time_ms = verdict.time_ms;
+    if (verdict.is_allowed)
+        return check_feed(service->core, participant, refusal);
+    if (verdict.state == FC_GATE_CLOCK_AHEAD)
+        return refuse_clock_ahead(&service->gate.evidence.signed_times, refusal);
+    if (work == FC_GATE_COMMAND)
+        (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES,
+                       "the node has just started and is checking with its peers first");
+    else
+        (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES, "unattended signing is paused: %.280s",
+                       fc_signing_reason(service, reason));
+    return FC_E_AGAIN;
+}
+
+/* -- the request ------------------------------------------------------------------------------- */
+
+enum fc_err fc_service_signing(struct fc_call *call)
+{
+    struct fc_service *service = call->service;
+    char text[FC_SIGNING_TEXT_BYTES];
+    const bool confirms = fc_unpack_uint(&call->in, 1) == 1;
+    const enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK)
+        return err;
+    if (service->core) {
+        fc_gate_update(&service->gate, service->core, fc_clock_mono_us(), fc_clock_wall_ms());
+        if (confirms)
+            fc_gate_confirm(&service->gate, fc_clock_mono_us());
+    }
+    const struct fc_gate_verdict verdict = fc_signing_check(service, FC_GATE_LOCAL);
+    const struct fc_clock_votes *votes = &service->gate.evidence.votes;
+    fc_pack_array(&call->body, REPORT_FIELDS);
+    fc_pack_uint(&call->body, verdict.state);
+    fc_pack_uint(&call->body, verdict.is_allowed);
+    fc_pack_uint(&call->body, votes->agreeing);
+    fc_pack_uint(&call->body, votes->disagreeing);
+    fc_pack_uint(&call->body, service->reachable);
+    fc_pack_str(&call->body, fc_span_str(fc_signing_reason(service, text)));
+    fc_pack_str(&call->body, fc_span_str(fc_signing_warning(service, text)));
+    return FC_OK;
+}
+
+static void get_text(struct fc_unpack *in, char out[FC_SIGNING_TEXT_BYTES])
+{
+    const struct fc_span text = fc_unpack_str(in, FC_SIGNING_TEXT_BYTES - 1);
+    (void)snprintf(out, FC_SIGNING_TEXT_BYTES, "%.*s", (int)text.len,
+                   text.len > 0 ? (const char *)text.data : "");
+}
+
+void fc_signing_report_get(struct fc_unpack *in, struct fc_signing_report *out)
+{
+    fc_unpack_array(in, REPORT_FIELDS, REPORT_FIELDS);
+    out->state = (enum fc_gate_state)fc_unpack_uint(in, FC_GATE_CLONED);
+    out->allows_local = fc_unpack_uint(in, 1) == 1;
+    out->agreeing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    out->disagreeing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    out->reachable = (enum fc_reachable)fc_unpack_uint(in, FC_REACHABLE_NO_ADDRESS);
+    get_text(in, out->reason);
+    get_text(in, out->warning);
+}

@@ -1,0 +1,42 @@
+/* The signing gate (net/core/signing_gate.h) as a node's requests and tasks use it. */
+#ifndef FC_NODE_CONTROL_RPC_SIGNING_H
+#define FC_NODE_CONTROL_RPC_SIGNING_H
+
+#include "node/control/rpc/service.h"
+#include "store/util/pack.h"
+
+enum { FC_SIGNING_TEXT_BYTES = 320 };
+
+/* Reads both clocks, and asks the gate. A stopped node allows everything. */
+struct fc_gate_verdict fc_signing_check(const struct fc_service *service, enum fc_gate_work work);
+
+/* Says in ASCII why the gate is closed. The text is empty if it is open. Returns `out`. */
+const char *fc_signing_reason(const struct fc_service *service, char out[FC_SIGNING_TEXT_BYTES]);
+
+/* Decides whether a head of this feed may be signed now, and sets `*time_ms` to its time. On a
+ * stopped node that is left as it is. Returns FC_E_AGAIN if the request may succeed shortly, and
+ * FC_E_FUTURE if a clock must be set first; `refusal` then says why. */
+FC_MUST_USE enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work work,
+                                         const struct fc_hash *participant, uint64_t *time_ms,
+                                         char refusal[FC_SIGNING_TEXT_BYTES]);
+
+/* What to tell somebody whose change was signed while the gate is closed, in ASCII. The text is
+ * empty if there is no reason to worry. Returns `out`. */
+const char *fc_signing_warning(const struct fc_service *service, char out[FC_SIGNING_TEXT_BYTES]);
+
+/* The response to FC_VERB_SIGNING. */
+struct fc_signing_report {
+    enum fc_gate_state state;
+    bool allows_local;              /* FC_GATE_LOCAL */
+    uint32_t agreeing, disagreeing; /* operators, about the clock */
+    enum fc_reachable reachable;
+    char reason[FC_SIGNING_TEXT_BYTES], warning[FC_SIGNING_TEXT_BYTES];
+};
+
+/* Errors are recorded in `in`. */
+void fc_signing_report_get(struct fc_unpack *in, struct fc_signing_report *out);
+
+/* The state's name in JSON, such as "unconfirmed". */
+const char *fc_signing_state_name(enum fc_gate_state state);
+
+#endif
