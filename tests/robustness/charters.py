@@ -74,6 +74,7 @@ def rotate_late(federation, step):
         raise Skip
     renew_all(federation, step)
     name, governor = draft(federation)
+    was_private = federation.model.private
     with contextlib.suppress(Skip):
         decisions = revoke, block, lift_block, take_down_version, switch_privacy
         decisions[step.pick(range(len(decisions)))](federation, step)
@@ -85,6 +86,8 @@ def rotate_late(federation, step):
     federation.governor = governor
     for item in north.must("review", "--json", "--key", governor).objects()[0]["items"]:
         north.must("review", "--only", item["id"], *federation.governor_options())
+    if was_private and not federation.model.private:
+        federation.private_off_version = federation.charter_version
     federation.unconfirmed.add(north)
     settle(federation, step)
     return "done"

@@ -209,6 +209,7 @@ class Federation:
         self.rivalled_by_hand = set()  # hashes of charters; `records` omits a pinned one's rivals
         self.cosigner = None  # a second governor, who makes the quorum two
         self.charter_version, self.backdated = 1, False
+        self.private_off_version = 0  # of the charter under which "private off" was last signed
         self.rivals, self.pins = {}, []  # charter hash: its governor; the hashes agreed on
         self.drafted_after = None  # when the federation had settled before the last draft
         self.unsigned_texts = {}  # a stranger's text: the record that it was put into

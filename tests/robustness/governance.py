@@ -307,6 +307,8 @@ def switch_privacy(federation, step):
     outcome = decide(federation, step, "rules", "private", "off" if model.private else "on")
     if outcome == "done":
         model.private, model.private_at = not model.private, model.time
+        if not model.private:
+            federation.private_off_version = federation.charter_version
     return outcome
 
 

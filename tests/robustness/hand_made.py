@@ -160,7 +160,10 @@ def sign_highest_incarnation(federation, step):
 
 
 def sign_late_private_on(federation, step):
-    """With the highest serial. New nodes would obey it, so the governors answer with "off"."""
+    """With the highest serial. New nodes would obey it, so the governors answer with "off".
+
+    If they have already signed "off" under a later charter, that outranks it, and nobody warns.
+    """
     if federation.model.private or not all(it.is_at_least(0, 5) for it in federation.nodes):
         raise Skip  # a release before 0.5 would stay private for good
     keys, charter = retired_keys(federation, step)
@@ -174,8 +177,10 @@ def sign_late_private_on(federation, step):
         if node.request("GET", "/v1/participants", quiet=True).status == 401:
             raise Violation("4 retired key made a node private", f"{node}")
     warning = federation, "privacy_rule", record.hash().hex()
-    check_warning(*warning)
-    must_decide(federation, "rules", "private", "off")
+    if federation.private_off_version <= charter.fields["version"]:
+        check_warning(*warning)
+        must_decide(federation, "rules", "private", "off")
+        federation.private_off_version = federation.charter_version
     eventually(CONVERGE_SECONDS, check_warning, *warning, False)
     settle(federation, step)
     return "done"
