@@ -13,6 +13,7 @@
 #include "node/state/conditions/damage_mark.h"
 #include "node/state/config/config.h"
 #include "node/state/config/thesaurus_files.h"
+#include "node/state/home/cursor_tag.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/node_operator.h"
 #include "node/state/restricted/private_views.h"
@@ -121,6 +122,8 @@ static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
         err = fc_replica_open(&config, &client->replica);
     if (err == FC_OK)
         fc_damage_listen(client->replica, (struct fc_damage_listener){mark_damage, cli});
+    if (err == FC_OK)
+        err = fc_cursor_tag_draw(client->replica);
     if (err == FC_OK)
         err = fc_thesaurus_slot_create(client->replica, &client->thesaurus);
     if (err == FC_OK) {

@@ -15,6 +15,7 @@
 #include "node/control/cli/passphrase.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
+#include "node/state/home/cursor_tag.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/local/unsigned_data.h"
@@ -113,6 +114,8 @@ static enum fc_err open_replica(struct fc_daemon *d)
         err = read_contexts(d);
     if (err == FC_OK)
         err = fc_replica_open(&config, &d->replica);
+    if (err == FC_OK)
+        err = fc_cursor_tag_draw(d->replica);
     enum fc_err applied = err == FC_OK ? settle_feeds(d) : FC_OK;
     if (applied != FC_OK) { /* a node with a full disk still answers queries */
         fc_cli_warn(d->cli, "cannot check the store against the governors' records: %s",

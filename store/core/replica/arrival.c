@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/core/replica/arrival_tags.h"
 #include "store/core/replica/bulk_reads.h"
 
 enum { ACCEPTED_BYTES = 14 }; /* index (8), accepted_ms (6) */
@@ -42,6 +43,8 @@ enum fc_err fc_replica_arrival_add(struct fc_replica *replica, enum fc_record_ty
                                    fc_version version, uint64_t accepted_ms)
 {
     enum fc_err err = fc_replica_arrival_drop(replica, type, subject);
+    if (err == FC_OK)
+        err = fc_arrival_tag_store(replica, replica->state.index + 1);
     if (err != FC_OK)
         return err;
     struct fc_buf *row = &replica->row;

@@ -21,6 +21,9 @@ struct fc_replica_state {
     uint64_t index;      /* the index of the last arrival */
     uint64_t draws;      /* calls of fc_replica_draw in the store's lifetime */
     uint32_t generation; /* the last sequential generation number */
+    /* The tag for new arrivals (arrival_tags.h), or 0. It is not stored with the counters, but
+     * readers get it with them. */
+    uint32_t tag;
 };
 
 /* Another module's data that is attached to a replica and destroyed with it. `destroy` is called

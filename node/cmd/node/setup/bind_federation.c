@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/control/cli/client.h"
+#include "node/state/home/cursor_tag.h"
 #include "store/core/replica/replica.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
@@ -46,6 +47,8 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
     if (err == FC_OK)
         err = fc_replica_open(&config, &replica);
+    if (err == FC_OK)
+        err = fc_cursor_tag_draw(replica);
     if (err == FC_OK && boot->charter.len > 0)
         err = add_charter(replica, fc_buf_span(&boot->charter));
     fc_replica_close(replica);
