@@ -2,6 +2,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/http/v1/cursor.h"
+#include "store/core/replica/arrival_tags.h"
 #include "store/derived/changelog/activity_tail.h"
 #include "store/util/json/json.h"
 #include "store/util/list.h"
@@ -32,12 +33,14 @@ struct change {
 struct fc_change_stream {
     /* A random id, by which subscribers notice that the numbering has restarted. */
     uint8_t id[8];
+    uint32_t tag;      /* the replica's tag for new arrivals when the id was drawn */
     uint64_t sequence; /* the number of changes sent so far */
     uint64_t sent_us;  /* time of the last activity that was sent */
-    /* A position in the arrival log. The changes of all updates up to it have been sent. Its
-     * `epoch` changes when that log is reset. */
-    struct fc_arrival_mark cursor;
-    uint64_t next_index;      /* the cursor's index once the batch is sent */
+    uint64_t epoch;    /* of the arrival log; it changes when that log is reset */
+    /* A position in that log. The changes of all updates up to it have been sent. */
+    char cursor[FC_ARRIVAL_CURSOR_BYTES];
+    /* The cursor once the batch is sent. */
+    char next_cursor[FC_ARRIVAL_CURSOR_BYTES];
     struct counter *counters; /* sorted by participant */
     /* `watched` is the number of counters with a subscription. */
     size_t counter_count, counter_cap, watched;
@@ -46,6 +49,14 @@ struct fc_change_stream {
     struct fc_buf keys; /* the entry keys of the batch, one after another */
 };
 
+static enum fc_err draw_id(struct fc_change_stream *stream, const struct fc_replica *replica)
+{
+    const enum fc_err err = fc_entropy_fill(stream->id, sizeof stream->id);
+    if (err == FC_OK)
+        stream->tag = fc_arrival_tag_current(replica);
+    return err;
+}
+
 enum fc_err fc_change_stream_create(struct fc_replica *replica, struct fc_change_stream **out)
 {
     struct fc_activity_end end;
@@ -53,9 +64,12 @@ enum fc_err fc_change_stream_create(struct fc_replica *replica, struct fc_change
     enum fc_err err = stream ? fc_activity_end(replica, &end) : FC_E_NOMEM;
     if (err == FC_OK) {
         stream->sent_us = end.time_us;
-        stream->cursor = end.arrival;
-        err = fc_entropy_fill(stream->id, sizeof stream->id);
+        stream->epoch = end.arrival.epoch;
+        err = fc_arrival_cursor_write(replica, end.arrival.index, stream->cursor);
+        memcpy(stream->next_cursor, stream->cursor, sizeof stream->cursor);
     }
+    if (err == FC_OK)
+        err = draw_id(stream, replica);
     if (err != FC_OK)
         free(stream);
     *out = err == FC_OK ? stream : NULL;
@@ -172,22 +186,27 @@ enum fc_err fc_change_stream_read(struct fc_change_stream *stream, struct fc_rep
 {
     struct fc_activity_end end;
     stream->batch_count = 0;
-    stream->next_index = stream->cursor.index;
+    memcpy(stream->next_cursor, stream->cursor, sizeof stream->cursor);
     fc_buf_finish(&stream->keys);
     enum fc_err err = fc_activity_end(replica, &end);
-    if (err == FC_OK && end.arrival.epoch != stream->cursor.epoch)
+    if (err == FC_OK && end.arrival.epoch != stream->epoch)
         err = FC_E_STALE;
+    /* A new tag means that the memory may have been rolled back, and the sequence numbers with it.
+     * A new id makes subscribers catch up over HTTP, where their cursors are checked. */
+    if (err == FC_OK && fc_arrival_tag_current(replica) != stream->tag)
+        err = draw_id(stream, replica);
     if (err == FC_OK && end.time_us > stream->sent_us)
         err = fc_activity_tail(replica, stream->sent_us, add_change, stream);
     *more = err == FC_E_AGAIN;
-    if (err != FC_OK && !*more) {
-        stream->batch_count = 0;
-        return err;
-    }
     /* The cursor advances only if this batch completes the changes up to that arrival. While
      * `scanning`, the changelog's writer has not logged them all yet. */
-    if (!*more && !end.scanning)
-        stream->next_index = end.arrival.index;
+    if (err == FC_OK && !end.scanning)
+        err = fc_arrival_cursor_write(replica, end.arrival.index, stream->next_cursor);
+    if (err != FC_OK && !*more) {
+        stream->batch_count = 0;
+        memcpy(stream->next_cursor, stream->cursor, sizeof stream->cursor);
+        return err;
+    }
     for (size_t i = 0; i < stream->batch_count; i++)
         if (stream->batch[i].activity.kind == FC_ACTIVITY_DELETE)
             stream->batch[i].reason = deletion_reason(replica, &stream->batch[i].activity);
@@ -200,13 +219,12 @@ enum fc_err fc_change_stream_read(struct fc_change_stream *stream, struct fc_rep
 static struct fc_json *begin_message(const struct fc_change_stream *stream, const char *event,
                                      const struct counter *counter)
 {
-    char cursor[FC_ARRIVAL_CURSOR_BYTES];
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "event", event);
     fc_json_hex(json, "stream", stream->id, sizeof stream->id);
     fc_json_uint(json, "sequence", stream->sequence);
-    fc_json_text(json, "cursor", fc_arrival_cursor_text(stream->cursor, cursor));
+    fc_json_text(json, "cursor", stream->cursor);
     if (counter) {
         fc_json_hash(json, "participant", &counter->participant);
         fc_json_uint(json, "participant_sequence", counter->sequence);
@@ -261,10 +279,10 @@ void fc_change_stream_send(struct fc_change_stream *stream, struct fc_change_sin
         stream->sent_us = change->activity.time_us;
         /* Only the batch's last message may carry the new cursor. */
         if (i + 1 == stream->batch_count)
-            stream->cursor.index = stream->next_index;
+            memcpy(stream->cursor, stream->next_cursor, sizeof stream->cursor);
         send_change(stream, change, counter, sink);
     }
-    stream->cursor.index = stream->next_index;
+    memcpy(stream->cursor, stream->next_cursor, sizeof stream->cursor);
     stream->batch_count = 0;
 }
 

@@ -31,24 +31,6 @@ struct following {
     bool names_now; /* a stream from now on: its client has no id yet to come back with */
 };
 
-static bool read_cursor(struct fc_span text, struct fc_arrival_mark *mark)
-{
-    uint8_t epoch[8];
-    char digits[FC_ARRIVAL_CURSOR_BYTES], *end;
-    if (text.len < 18 || text.len >= sizeof digits || text.data[16] != '.') {
-        return false;
-    }
-    memcpy(digits, text.data, text.len);
-    digits[text.len] = digits[16] = 0;
-    if (fc_unhex(digits, epoch, sizeof epoch) != FC_OK ||
-        strspn(digits + 17, "0123456789") != text.len - 17 || text.len > 17 + 19) {
-        return false;
-    }
-    mark->epoch = fc_get_be64(epoch);
-    mark->index = strtoull(digits + 17, &end, 10);
-    return true;
-}
-
 /* -- one change -------------------------------------------------------------------------------- */
 
 struct page {
@@ -156,15 +138,18 @@ static enum fc_err add_signed(void *ctx, const struct fc_arrival *arrival, struc
         page->more = true;
         return FC_E_AGAIN;
     }
+    enum fc_err err = fc_arrival_cursor_write(page->replica, arrival->index, cursor);
+    if (err != FC_OK)
+        return err;
     page->left--;
     page->at.index = arrival->index;
     fc_json_object(page->json, NULL);
-    fc_json_text(page->json, "cursor", fc_arrival_cursor_text(page->at, cursor));
+    fc_json_text(page->json, "cursor", cursor);
     fc_json_text(page->json, "type", fc_record_type_name(arrival->type));
     fc_json_hash(page->json, "record", &arrival->hash);
     if (arrival->type == FC_RECORD_HEAD)
         head_json(page, arrival, ops);
-    enum fc_err err = fc_record_is_decision(arrival->type) ? decision_json(page, arrival) : FC_OK;
+    err = fc_record_is_decision(arrival->type) ? decision_json(page, arrival) : FC_OK;
     if (err != FC_OK)
         return err;
     if (page->as_signed)
@@ -207,23 +192,32 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, bool st
         text = fc_span_str(last); /* a stream that was cut goes on behind what it was sent */
         given = true;
     }
+    enum fc_err err = FC_OK;
     out->at = (struct fc_arrival_mark){.epoch = now.epoch};
     if (given && fc_span_eq(text, fc_span_str("now"))) {
         out->at = now;
         out->names_now = stream;
-    } else if (given && !read_cursor(text, &out->at)) {
+    } else if (given) {
+        err = fc_arrival_cursor_read(replica, text, &out->at.index);
+    }
+    if (err == FC_E_FORMAT) {
         fc_http_fail(call, 400, "CURSOR",
                      "\"after\" must be a cursor from an earlier response, or \"now\".");
         return false;
     }
-    bool other = out->at.epoch != now.epoch || out->at.index > now.index;
+    bool other = err == FC_E_STALE;
+    if (err != FC_OK && !other) {
+        fc_http_fail_err(call, err, "the arrival log cannot be read");
+        return false;
+    }
     if (other && stream) {
         out->at.epoch = ~now.epoch;
     } else if (other) {
         fc_http_fail(
             call, 410, "CURSOR",
-            "The cursor belongs to another arrival log (the node was restored or repaired, or this "
-            "is another node). Read everything again without \"after\", then continue from there.");
+            "The cursor belongs to another arrival log (the node was restored, repaired or rolled "
+            "back, or this is another node). Read everything again without \"after\", then "
+            "continue from there.");
     }
     return stream || !other;
 }
@@ -233,7 +227,7 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, bool st
 static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
                        const struct following *following)
 {
-    char cursor[FC_ARRIVAL_CURSOR_BYTES];
+    char cursor[FC_ARRIVAL_CURSOR_BYTES] = "";
     struct page page = {.replica = replica,
                         .json = fc_json_create(),
                         .left = following->limit,
@@ -243,12 +237,13 @@ static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
     fc_json_array(page.json, "changes");
     enum fc_err err = add_changes(call, &page);
     fc_json_end(page.json);
-    fc_json_text(page.json, "cursor", fc_arrival_cursor_text(page.at, cursor));
+    if (err == FC_OK || err == FC_E_AGAIN)
+        err = fc_arrival_cursor_write(replica, page.at.index, cursor);
+    fc_json_text(page.json, "cursor", cursor);
     fc_json_bool(page.json, "more", page.more);
     fc_json_end(page.json);
     fc_http_set(call, "Cache-Control", "no-store");
-    fc_api_reply_json(call, page.json, err == FC_E_AGAIN ? FC_OK : err,
-                      "the arrival log cannot be read");
+    fc_api_reply_json(call, page.json, err, "the arrival log cannot be read");
 }
 
 static void look_again(struct fc_http_call *call)
@@ -268,13 +263,15 @@ static void look_again(struct fc_http_call *call)
 /* -- streams ----------------------------------------------------------------------------------- */
 
 /* The log was begun anew: the client is told, with an id it can go on from. */
-static void put_reset(struct fc_buf *out, struct following *following, struct fc_arrival_mark now)
+static void put_reset(struct fc_buf *out, struct following *following, struct fc_replica *replica)
 {
     char cursor[FC_ARRIVAL_CURSOR_BYTES];
     struct fc_json *json = fc_json_create();
-    following->at = (struct fc_arrival_mark){.epoch = now.epoch};
+    following->at = (struct fc_arrival_mark){.epoch = fc_replica_arrival_mark(replica).epoch};
+    if (fc_arrival_cursor_write(replica, 0, cursor) != FC_OK)
+        out->failed = true;
     fc_json_object(json, NULL);
-    fc_json_text(json, "cursor", fc_arrival_cursor_text(following->at, cursor));
+    fc_json_text(json, "cursor", cursor);
     fc_json_text(json, "detail", "the arrival log was reset: everything is sent again");
     fc_json_end(json);
     put_event(out, cursor, "reset", json);
@@ -291,12 +288,14 @@ static void produce(struct fc_http_call *call, struct fc_buf *out)
     }
     struct fc_arrival_mark now = fc_replica_arrival_mark(replica);
     if (now.epoch != following->at.epoch) {
-        put_reset(out, following, now);
+        put_reset(out, following, replica);
         return;
     }
     if (following->names_now) { /* an event without data: the id is kept, and nothing happens */
         char cursor[FC_ARRIVAL_CURSOR_BYTES];
-        fc_buf_format(out, "id: %s\n\n", fc_arrival_cursor_text(following->at, cursor));
+        if (fc_arrival_cursor_write(replica, following->at.index, cursor) != FC_OK)
+            out->failed = true;
+        fc_buf_format(out, "id: %s\n\n", cursor);
         following->names_now = false;
     }
     struct page page = {.replica = replica,

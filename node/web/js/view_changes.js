@@ -9,6 +9,14 @@ import { empty } from "./states.js";
 
 const KEPT = 300, BEFORE = 40, RETRY_MS = 4000, REFRESH_MS = 1500;
 
+/* Returns the cursor `count` arrivals earlier. A cursor is "epoch.number", where the number is 10^18 + index * 10^6 + a
+ * tag. The earlier arrival's tag is unknown here, but the node also accepts a plain index. */
+function cursorBefore(cursor, count) {
+  const [epoch, number] = cursor.split(".");
+  const index = Number((BigInt(number) - 10n ** 18n) / 10n ** 6n);
+  return `${epoch}.${Math.max(0, index - count)}`;
+}
+
 const recordWords = (type) => known(`record.${type}`) ? t(`record.${type}`) : type;
 
 /* What a record that is no decision is about, as far as it says. */
@@ -81,8 +89,7 @@ class Changes {
   async refreshDecisions() {
     const lines = [...this.list.querySelectorAll("[data-decision]")];
     if (lines.length === 0) return;
-    const [epoch, index] = lines.at(-1).dataset.cursor.split(".");
-    for (let page = { cursor: `${epoch}.${index - 1}`, more: true }; page.more;) {
+    for (let page = { cursor: cursorBefore(lines.at(-1).dataset.cursor, 1), more: true }; page.more;) {
       page = await get("/v1/changes", { query: [["after", page.cursor]], signal: this.signal });
       for (const { record, decision } of page.changes) {
         const line = decision && lines.find((it) => it.dataset.decision === record), fresh = line && h("li", {}, decisionView(decision));
@@ -139,13 +146,12 @@ class Changes {
     this.timer = setTimeout(() => this.begin().catch(() => this.retry()), RETRY_MS);
   }
 
-  /* A cursor counts what arrived, "epoch.index": the last ones before now are shown first. */
+  /* The last arrivals before now are shown first. */
   async begin() {
     const { cursor } = await get("/v1/changes", { query: [["after", "now"], ["limit", "1"]], signal: this.signal });
     this.checking ??= new Checking(kept.get("federation") ?? (await get("/v1/status", { signal: this.signal })).federation, this.signal);
     if (!this.cursor) {
-      const [epoch, index] = cursor.split(".");
-      const from = `${epoch}.${Math.max(0, Number(index) - BEFORE)}`;
+      const from = cursorBefore(cursor, BEFORE);
       const before = await get("/v1/changes", { query: [["signed", "1"], ["after", from], ["limit", String(BEFORE)]], signal: this.signal });
       for (const change of before.changes) this.add(this.received(change), false);
       this.cursor = before.cursor;

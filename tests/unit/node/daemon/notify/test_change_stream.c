@@ -7,6 +7,7 @@
 #include "node/daemon/notify/change_stream.h"
 #include "node/http/v1/cursor.h"
 #include "node/state/config/config.h"
+#include "store/core/replica/arrival_tags.h"
 #include "store/derived/changelog/writer.h"
 #include "store/util/json/json.h"
 
@@ -19,7 +20,7 @@ struct subscriber {
     uint64_t now_us;
     size_t count;
     char lines[512]; /* "acme added 1/1;": the participant's and the general sequence number */
-    char cursor[FC_ARRIVAL_CURSOR_BYTES];
+    char cursor[FC_ARRIVAL_CURSOR_BYTES], stream_id[17];
 };
 
 static void receive(void *ctx, const char *topic, struct fc_span body)
@@ -39,6 +40,7 @@ static void receive(void *ctx, const char *topic, struct fc_span body)
              slash ? (int)fc_json_as_int(fc_json_get(json, "participant_sequence")) : 0,
              (int)fc_json_as_int(fc_json_get(json, "sequence")));
     snprintf(it->cursor, sizeof it->cursor, "%s", fc_json_get_text(json, "cursor"));
+    snprintf(it->stream_id, sizeof it->stream_id, "%s", fc_json_get_text(json, "stream"));
     it->count++;
     fc_json_free(json);
 }
@@ -123,13 +125,39 @@ static void test_two_participants_with_one_key(void **state)
     fc_change_stream_destroy(it.stream);
 }
 
+static void write_last_cursor(struct fc_replica *replica, char cursor[FC_ARRIVAL_CURSOR_BYTES])
+{
+    assert_ok(fc_arrival_cursor_write(replica, fc_replica_arrival_mark(replica).index, cursor));
+}
+
+static void test_a_new_tag_changes_the_id_and_loses_nothing(void **state)
+{
+    struct fc_test_case *test = *state;
+    fc_arrival_tag_renew(test->a.replica, 1);
+    struct subscriber it = subscribe(test);
+    char cursor[FC_ARRIVAL_CURSOR_BYTES], first_id[sizeof it.stream_id];
+    expect_heartbeats(&it, "all heartbeat 0/0;");
+    memcpy(first_id, it.stream_id, sizeof first_id);
+    fc_test_publish_one(&test->a, &test->acme, "urn:one", "{}");
+    expect(&it, "acme added 1/1;");
+    assert_string_equal(it.stream_id, first_id);
+
+    fc_arrival_tag_renew(test->a.replica, 2);
+    fc_test_publish_one(&test->a, &test->acme, "urn:two", "{}");
+    expect(&it, "acme added 2/2;");
+    assert_string_not_equal(it.stream_id, first_id);
+    write_last_cursor(test->a.replica, cursor);
+    assert_string_equal(it.cursor, cursor);
+    fc_change_stream_destroy(it.stream);
+}
+
 static void test_cursor_moves_when_all_is_sent(void **state)
 {
     struct fc_test_case *test = *state;
     struct subscriber it = subscribe(test);
     char cursor[FC_ARRIVAL_CURSOR_BYTES], key[32];
     bool more;
-    fc_arrival_cursor_text(fc_replica_arrival_mark(test->a.replica), cursor);
+    write_last_cursor(test->a.replica, cursor);
     for (int i = 0; i < 300; i++) {
         snprintf(key, sizeof key, "urn:%d", i);
         fc_test_publish_one(&test->a, &test->acme, key, "{}");
@@ -141,7 +169,7 @@ static void test_cursor_moves_when_all_is_sent(void **state)
     assert_string_equal(it.cursor, cursor);
     assert_false(send_batch(&it));
     assert_int_equal(it.count, 1 + 300);
-    fc_arrival_cursor_text(fc_replica_arrival_mark(test->a.replica), cursor);
+    write_last_cursor(test->a.replica, cursor);
     assert_string_equal(it.cursor, cursor);
     assert_ok(fc_replica_begin(test->a.replica));
     assert_ok(fc_replica_new_epoch(test->a.replica));
@@ -221,6 +249,7 @@ int main(void)
         FC_TEST_ON(test_two_participants_with_one_key, " (memory)", 0),
         FC_TEST_ON(test_two_participants_with_one_key, " (lmdb)", 1),
         FC_TEST_ON(test_cursor_moves_when_all_is_sent, "", 0),
+        FC_TEST_ON(test_a_new_tag_changes_the_id_and_loses_nothing, "", 0),
         FC_TEST_ON(test_heartbeats_follow_subscriptions, "", 0),
         cmocka_unit_test(test_only_local_endpoints_go_without_curve),
     };
