@@ -15,6 +15,7 @@
 #include "node/control/rpc/call.h"
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
+#include "store/core/replica/arrival_tags.h"
 #include "store/core/replica/news.h"
 #include "store/derived/offers/lookup.h"
 #include "store/index/postings/observer.h"
@@ -261,33 +262,54 @@ static enum fc_err read_request(struct subscription *subscription, uint64_t *epo
     return err;
 }
 
+/* Moves the client's position if it is not one in this arrival log.
+ * - The log gets a new epoch whenever it is renumbered, so a position from another epoch is
+ *   meaningless. In that case, which includes a first poll, start after the latest arrival.
+ * - After a rollback, it is unknown which arrivals the client has seen. Start from the first, so
+ *   that no match is missed. */
+static enum fc_err correct_position(struct subscription *subscription, uint64_t tagged_epoch)
+{
+    struct fc_replica *replica = subscription->call->replica;
+    const enum fc_err err =
+        fc_arrival_position_check(replica, tagged_epoch, subscription->mark.index);
+    if (err == FC_E_UNKNOWN) {
+        subscription->mark = (struct fc_news_mark){.index = fc_replica_arrival_mark(replica).index,
+                                                   .version = UINT64_MAX};
+    } else if (err == FC_E_STALE) {
+        subscription->mark = (struct fc_news_mark){0};
+        subscription->changes = (struct fc_offer_changes_position){0};
+    } else {
+        return err;
+    }
+    return FC_OK;
+}
+
 /* Handles NEWS. The response is [epoch, index, version, key hash, more, matches], where the first
  * four are the new position. If the client sent a position in the list of changed offers, the new
- * one is appended. */
+ * one is appended. The epoch includes the position's tag (arrival_tags.h). */
 enum fc_err fc_service_news(struct fc_call *call)
 {
     struct subscription subscription = {.call = call};
-    struct fc_arrival_mark now = fc_replica_arrival_mark(call->replica);
     uint64_t epoch;
     enum fc_err err = read_request(&subscription, &epoch);
+    if (err == FC_OK)
+        err = correct_position(&subscription, epoch);
     if (err != FC_OK)
         return err;
 
     const bool with_changes = call->arguments > BASIC_ARGUMENTS;
-    /* The arrival log gets a new epoch whenever it is renumbered, so a position from another epoch
-     * is meaningless. In that case, which includes a first poll, start after the latest arrival.
-     * While the search index is being rebuilt, the position stays where it is. */
-    if (epoch != now.epoch)
-        subscription.mark = (struct fc_news_mark){.index = now.index, .version = UINT64_MAX};
-    else if (fc_replica_index_state(call->replica) == FC_INDEX_READY)
+    /* While the search index is being rebuilt, the position stays where it is. */
+    if (fc_replica_index_state(call->replica) == FC_INDEX_READY)
         err = examine_arrivals(&subscription);
     if (err == FC_OK && with_changes)
         err = examine_changed_offers(&subscription);
     if (err == FC_OK)
         err = match_candidates(&subscription);
+    if (err == FC_OK)
+        err = fc_arrival_tagged_epoch(call->replica, subscription.mark.index, &epoch);
 
     fc_pack_array(&call->body, with_changes ? 7 : 6);
-    fc_pack_uint(&call->body, now.epoch);
+    fc_pack_uint(&call->body, epoch);
     fc_pack_uint(&call->body, subscription.mark.index);
     fc_pack_uint(&call->body, subscription.mark.version);
     fc_pack_bin(&call->body, fc_span(subscription.mark.key_hash.b, 32));

@@ -11,6 +11,7 @@
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
+#include "store/core/replica/arrival_tags.h"
 #include "store/core/replica/news.h"
 #include "store/search/read/key_order.h"
 #include "store/search/run/identifiers.h"
@@ -32,7 +33,7 @@ struct page {
     struct fc_json *json;
     enum fc_ces_form form;
     struct fc_span type; /* empty: any */
-    uint64_t epoch, skip, max;
+    uint64_t skip, max;
     size_t count, bytes;
     bool full;
     uint64_t read;             /* entries so far */
@@ -72,9 +73,8 @@ static enum fc_err write_one(struct page *page, const struct fc_news *news)
         return FC_OK;
     }
     struct fc_ces_arrival arrival = {
-        .id = {page->epoch,
-               {news->index, news->entry.version, news->entry.key_hash},
-               news->participant},
+        .id = {.mark = {news->index, news->entry.version, news->entry.key_hash},
+               .participant = news->participant},
         .source = source_of(page->replica, &news->participant, own),
         .accepted_ms = news->accepted_ms,
         .time_ms = news->time_ms,
@@ -89,6 +89,9 @@ static enum fc_err write_one(struct page *page, const struct fc_news *news)
         return FC_OK;
     }
     arrival.content = fc_buf_span(&page->content);
+    if (err == FC_OK) {
+        err = fc_arrival_tagged_epoch(page->replica, news->index, &arrival.id.epoch);
+    }
     if (err != FC_OK) {
         return err;
     }
@@ -151,11 +154,15 @@ static bool read_page(struct fc_http_call *call, struct page *page)
                      "\"lastReceivedID\" is not the id of an event on this node.");
         return false;
     }
-    if (id.epoch != page->epoch) {
-        fc_http_fail(
-            call, 400, "EPOCH",
-            "\"lastReceivedID\" dates from before this node was restored or repaired. Start "
-            "again without it.");
+    enum fc_err err = fc_arrival_position_check(page->replica, id.epoch, id.mark.index);
+    if (err == FC_E_UNKNOWN || err == FC_E_STALE) {
+        fc_http_fail(call, 400, "EPOCH",
+                     "\"lastReceivedID\" dates from before this node was restored, repaired or "
+                     "rolled back. Start again without it.");
+        return false;
+    }
+    if (err != FC_OK) {
+        fc_http_fail_err(call, err, "the events cannot be read");
         return false;
     }
     page->after = id.mark;
@@ -353,7 +360,7 @@ static void list(struct fc_http_call *call, enum fc_ces_form form)
         return;
     }
     page->form = form;
-    page->epoch = fc_replica_arrival_mark(replica).epoch;
+    page->replica = replica;
     page->json = fc_json_create();
     fc_json_array(page->json, NULL);
     if (read_page(call, page)) {
@@ -383,12 +390,13 @@ static void get(struct fc_http_call *call, enum fc_ces_form form)
     if (!page.replica) {
         return;
     }
-    page.epoch = fc_replica_arrival_mark(page.replica).epoch;
     enum fc_err err = fc_ces_id_read(fc_http_param(call, "id"), &id);
     if (err == FC_OK) {
-        err = id.epoch == page.epoch
-                  ? fc_replica_news_arrival(page.replica, &id.participant, id.mark.version, &news)
-                  : FC_E_MISSING;
+        err = fc_arrival_position_check(page.replica, id.epoch, id.mark.index);
+        err = err == FC_E_UNKNOWN || err == FC_E_STALE ? FC_E_MISSING : err;
+    }
+    if (err == FC_OK) {
+        err = fc_replica_news_arrival(page.replica, &id.participant, id.mark.version, &news);
     }
     if (err == FC_OK) {
         err =
@@ -461,10 +469,13 @@ static void posted(struct fc_http_call *call, enum fc_err code, struct fc_span t
     if (err == FC_OK) {
         err = fc_replica_news_arrival(replica, &posting->participant, entry.version, &news);
     }
+    uint64_t epoch = 0;
     if (err == FC_OK) {
-        struct fc_ces_id made = {fc_replica_arrival_mark(replica).epoch,
-                                 {news.index, entry.version, entry.key_hash},
-                                 posting->participant};
+        err = fc_arrival_tagged_epoch(replica, news.index, &epoch);
+    }
+    if (err == FC_OK) {
+        struct fc_ces_id made = {
+            epoch, {news.index, entry.version, entry.key_hash}, posting->participant};
         snprintf(location, sizeof location, "%s/credentials-events/%s", posting->v2 ? "/v2" : "",
                  fc_ces_id_write(&made, id));
         fc_http_set(call, "Location", location);
