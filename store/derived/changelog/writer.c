@@ -704,6 +704,16 @@ static void schedule_full_scans(struct writer *writer)
     }
 }
 
+/* A new tag (store/core/replica/arrival_tags.h) means that the store may have been rolled back.
+ * Clients may then have read the last range to an end that was lost, as after a restore. */
+static void end_volume_if_tag_is_new(struct writer *writer)
+{
+    const uint32_t tag = writer->log.replica->state.tag;
+    if (writer->position->tag != tag)
+        fc_activity_end_volume(&writer->log);
+    writer->position->tag = tag;
+}
+
 /* Works until the budget is spent or nothing is left to do. A feed that is being read comes first,
  * then the next arrival, then the review, and then the sweep. */
 static enum fc_err process_batch(struct writer *writer, bool *more)
@@ -751,6 +761,7 @@ enum fc_err fc_changelog_write_batch(struct fc_replica *replica,
     bool swept = false;
     if (err == FC_OK) {
         schedule_full_scans(&writer);
+        end_volume_if_tag_is_new(&writer);
         swept = writer.log.mark.needs_sweep;
         err = process_batch(&writer, more);
         swept = swept && !writer.log.mark.needs_sweep;

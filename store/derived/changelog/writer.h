@@ -48,6 +48,7 @@ struct fc_changelog_position {
      * `awaited[1]`. */
     struct fc_hash awaited[2];
     uint64_t received_us; /* when all decisions last had their time of receipt, or 0 */
+    uint32_t tag;         /* the replica's tag for new arrivals at the last batch */
 
     bool keeps_expired; /* set by the caller while the clock is unconfirmed */
 };

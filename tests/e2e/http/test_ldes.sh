@@ -110,7 +110,10 @@ for n in 1 2 3 4 5; do
 done | fc solo publish --quiet --ndjson - &>/dev/null
 has_large() { members "$site/ldes" && [ "$(grep -c urn:large "$SCRATCH/members")" = 5 ]; }
 eventually 60 has_large
-curl -fsS "$(pages "$(pages "$site/ldes/feed.trig" volumes)" parts | tail -n 1)" >"$SCRATCH/part"
+# A start may follow a rollback, so later changes go into a volume that no client has read.
+mapfile -t volumes < <(pages "$site/ldes/feed.trig" volumes)
+[ ${#volumes[@]} = 2 ] || fail "${#volumes[@]} volumes after one restart"
+curl -fsS "$(pages "${volumes[1]}" parts | tail -n 1)" >"$SCRATCH/part"
 grep -q '\.trig?after=' "$SCRATCH/part" || fail "the part is one page"
 [ "$(curl -fsS "$site/oai?verb=ListRecords&metadataPrefix=oai_dc&from=$since" |
     grep -c '<dc:identifier>urn:large')" = 2 ] || fail "the page of OAI-PMH did not end early"

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/core/replica/arrival_tags.h"
 #include "store/derived/changelog/activity_query.h"
 #include "store/derived/changelog/internal.h"
 #include "store/derived/changelog/received.h"
@@ -524,6 +525,22 @@ static void test_restored(void **state)
     assert_int_equal(parts_of(&test->a).count, 2);
 }
 
+/* The same after a start or a jump of the clock, either of which may follow a rollback. */
+static void test_new_tag(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_changelog_position place = {0};
+    fc_test_publish_one(&test->a, &test->acme, "urn:one", "{}");
+    follow(&test->a, &place, start_us);
+    fc_arrival_tag_renew(test->a.replica, 1);
+    fc_test_publish_one(&test->a, &test->acme, "urn:two", "{}");
+    follow(&test->a, &place, start_us + 1000000);
+    assert_int_equal(parts_of(&test->a).count, 2);
+    fc_test_publish_one(&test->a, &test->acme, "urn:three", "{}");
+    follow(&test->a, &place, start_us + 2000000);
+    assert_int_equal(parts_of(&test->a).count, 2);
+}
+
 int main(void)
 {
 #define BOTH(f) FC_TEST_ON(f, " (memory)", 0), FC_TEST_ON(f, " (lmdb)", 1)
@@ -544,6 +561,7 @@ int main(void)
         BOTH(test_takedowns_and_revocations),
         BOTH(test_times_of_receipt),
         BOTH(test_restored),
+        BOTH(test_new_tag),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
