@@ -34,10 +34,13 @@ static bool same_host(const struct fc_conn *one, const struct fc_conn *other)
     if (a->ss_family == AF_INET)
         return ((const struct sockaddr_in *)a)->sin_addr.s_addr ==
                ((const struct sockaddr_in *)b)->sin_addr.s_addr;
-    if (a->ss_family == AF_INET6) /* one customer commonly holds a /64 */
-        return memcmp(&((const struct sockaddr_in6 *)a)->sin6_addr,
-                      &((const struct sockaddr_in6 *)b)->sin6_addr, 8) == 0;
-    return true;
+    if (a->ss_family != AF_INET6)
+        return true;
+    const struct in6_addr *x = &((const struct sockaddr_in6 *)a)->sin6_addr;
+    const struct in6_addr *y = &((const struct sockaddr_in6 *)b)->sin6_addr;
+    /* One customer commonly holds a /64. But a listener on "*" sees all of IPv4 within one. */
+    const bool is_ipv4 = IN6_IS_ADDR_V4MAPPED(x) || IN6_IS_ADDR_V4MAPPED(y);
+    return memcmp(x, y, is_ipv4 ? sizeof *x : 8) == 0;
 }
 
 void fc_conns_finish(struct fc_conns *conns)

@@ -91,7 +91,7 @@ static enum fc_err refuse(const struct listening *at, int error, const char *add
     if (error == EADDRNOTAVAIL)
         return fc_error_set(
             at->fault, FC_E_IO,
-            "%s: %s is not an address of this machine: listen on tcp://0.0.0.0:%.*s and "
+            "%s: %s is not an address of this machine: listen on tcp://*:%.*s and "
             "announce the public address",
             at->endpoint, address, len, port);
     if (error == EADDRINUSE)
@@ -133,7 +133,7 @@ static enum fc_err listen_by_name(struct listening *at)
     if (!find_addresses(at->t, host, &addresses)) {
         return fc_error_set(at->fault, FC_E_IO,
                             "%s: cannot resolve this name to an address: use an IP address, or "
-                            "tcp://0.0.0.0:%.*s for all interfaces",
+                            "tcp://*:%.*s for all interfaces",
                             at->endpoint, (int)at->parts.port.len,
                             (const char *)at->parts.port.data);
     }

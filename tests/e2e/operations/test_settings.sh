@@ -60,7 +60,7 @@ rejects '$a notify: {listen: "ipc://nowhere/socket"}' 'notify.listen: cannot cre
 rejects "$(under_http 'sign_in: {read: true, oidc: {issuer: "https://id.example", client_id: a, client_secret_file: none}}')" \
     'client_secret_file: '
 rejects "s|^  listen: .*|  listen: '192.0.2.1:$port'|" 'http.listen: 192.0.2.1'
-rejects "s|tcp://0.0.0.0:[0-9]*|tcp://127.0.0.1:$port|" 'http.listen: .*already in use'
+rejects "s|tcp://\*:[0-9]*|tcp://127.0.0.1:$port|" 'http.listen: .*already in use'
 
 # A port from the environment that is in use, and a setting that release 0.4 passed over.
 busy=$(new_port)
@@ -86,7 +86,7 @@ serves() { openssl s_client -connect "127.0.0.1:$port" </dev/null 2>/dev/null | 
 eventually 60 serves first
 check_in / 2>out || fail "the running node's own ports are refused: $(cat out)"
 rejects "s|^  listen: .*|  listen: '127.0.0.1:$busy'|" 'http.listen: .*already in use'
-rejects "s|^  listen: .*|  listen: '$(sed -n 's|.*tcp://\(0.0.0.0:[0-9]*\).*|\1|p' good.yaml)'|" 'http.listen: .*already in use'
+rejects "s|^  listen: .*|  listen: '$(sed -n 's|.*tcp://\*\(:[0-9]*\).*|0.0.0.0\1|p' good.yaml)'|" 'http.listen: .*already in use'
 configure "$tls"
 echo 'half a line' >>solo/fedcat.yaml
 cp other/tls.pem solo

@@ -97,8 +97,7 @@ enum fc_exit fc_address_config_update(struct fc_cli *cli, const char *address, c
     /* By default, listen on all interfaces at the announced port. With "none", both lists become
      * empty. */
     if (address && strcmp(address, "none") != 0 && fc_operator_endpoint(address, announced))
-        (void)snprintf(listen_endpoint, sizeof listen_endpoint, "tcp://0.0.0.0%s",
-                       strrchr(announced, ':'));
+        fc_operator_default_listen(announced, listen_endpoint);
 
     struct fc_buf text = {0};
     bool created = false;

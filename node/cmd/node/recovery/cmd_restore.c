@@ -83,7 +83,7 @@ static void check(struct argp_state *state)
         !fc_operator_endpoint(input->address, endpoint))
         argp_error(state, "--address: invalid address; example: node.example.org:7400");
     if (input->listen && !fc_config_endpoint_fits(input->listen))
-        argp_error(state, "--listen: invalid endpoint; example: tcp://0.0.0.0:7400");
+        argp_error(state, "--listen: invalid endpoint; example: tcp://*:7400");
 }
 
 static enum fc_exit refuse_running(const struct fc_cli *cli)

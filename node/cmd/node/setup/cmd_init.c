@@ -16,7 +16,7 @@ struct input {
 
 static const struct fc_option options[] = {
     {"listen", 0, "ENDPOINT",
-     "Listen on this endpoint, such as tcp://0.0.0.0:7400 (may be repeated; default: outgoing "
+     "Listen on this endpoint, such as tcp://*:7400 (may be repeated; default: outgoing "
      "connections only)",
      FC_TEXTS(listen, listen_count)},
     {"announce", 0, "ENDPOINT",
@@ -134,7 +134,7 @@ const struct fc_command fc_command_init = {
     .summary = "Create a node's directory, keys and configuration",
     .help = "Creates the node's transport key and its operator's feed and recovery keys. Existing "
             "files are not changed.",
-    .example = "fedcat init --listen tcp://0.0.0.0:7400 --announce tcp://node.example:7400",
+    .example = "fedcat init --listen 'tcp://*:7400' --announce tcp://node.example:7400",
     .options = options,
     .home = FC_HOME_OWN,
     .check = check,

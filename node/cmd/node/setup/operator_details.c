@@ -53,7 +53,7 @@ static enum fc_exit check_listen(struct fc_cli *cli, const char *text)
     if (!text ||
         (fc_config_endpoint_fits(text) && !fc_public_address_is_placeholder(fc_span_str(text))))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "--listen: invalid endpoint \"%.80s\"; example: tcp://0.0.0.0:7400", text);
+    fc_cli_warn(cli, "--listen: invalid endpoint \"%.80s\"; example: tcp://*:7400", text);
     return FC_EXIT_USAGE;
 }
 
@@ -74,8 +74,7 @@ static enum fc_exit check_http(struct fc_cli *cli, const char *text)
     char address[FC_OPERATOR_ENDPOINT_BYTES];
     if (!text || http_address(text, address))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "--http: invalid port or address \"%.80s\"; example: 8080 or 0.0.0.0:8080",
-                text);
+    fc_cli_warn(cli, "--http: invalid port or address \"%.80s\"; example: 8080 or :8080", text);
     return FC_EXIT_USAGE;
 }
 
@@ -109,10 +108,9 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *details, bool needs
         fc_ask_text(ask, &address, &details->address);
 }
 
-/* Listens on all interfaces, at the announced port. */
-static void default_listen_endpoint(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTES])
+void fc_operator_default_listen(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTES])
 {
-    snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://0.0.0.0%s", strrchr(announced, ':'));
+    (void)snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://*%s", strrchr(announced, ':'));
 }
 
 enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *details)
@@ -142,7 +140,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *deta
             cli->home.path);
 
     if (has_address)
-        default_listen_endpoint(announced, listening);
+        fc_operator_default_listen(announced, listening);
     if (details->listen)
         listen = details->listen;
     const struct fc_new_node plan = {

@@ -59,4 +59,8 @@ enum { FC_OPERATOR_ENDPOINT_BYTES = FC_TEXT_BYTES_MAX + 1 };
 /* Turns HOST, HOST:PORT or tcp://HOST:PORT into the last form. Returns false for anything else. */
 bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYTES]);
 
+/* Where a node listens by default: at the announced endpoint's port, on all addresses. That
+ * includes IPv6 if the machine has it. */
+void fc_operator_default_listen(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTES]);
+
 #endif

@@ -69,11 +69,33 @@ static bool is_ended(const struct scene *scene, uint32_t at)
     return got == 0;
 }
 
-static void a_flood_throws_itself_out_first(void **state)
+/* Replaces the listener with an IPv6 socket at the same address, as ZeroMQ makes one for "*". */
+static bool listen_with_ipv6(struct scene *scene)
 {
-    (void)state;
+    const int off = 0, listener = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    struct sockaddr_in6 address = {.sin6_family = AF_INET6};
+    socklen_t len = sizeof address;
+    if (listener < 0)
+        return false;
+    close(scene->listener);
+    scene->listener = listener;
+    assert_int_equal(inet_pton(AF_INET6, "::ffff:127.0.0.1", &address.sin6_addr), 1);
+    assert_int_equal(setsockopt(listener, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off), 0);
+    assert_int_equal(bind(listener, (struct sockaddr *)&address, len), 0);
+    assert_int_equal(listen(listener, CONNS_MAX), 0);
+    assert_int_equal(getsockname(listener, (struct sockaddr *)&address, &len), 0);
+    scene->address.sin_port = address.sin6_port;
+    return true;
+}
+
+static void flood(bool has_ipv6_listener)
+{
     struct scene scene;
     begin(&scene, 8);
+    if (has_ipv6_listener && !listen_with_ipv6(&scene)) {
+        end(&scene);
+        skip();
+    }
     for (uint32_t i = 0; i < 4; i++)
         fc_conns_opened(&scene.conns, scene.near[dial(&scene, (uint8_t)(1 + i))], 0);
     for (uint32_t i = 0; i < 20; i++)
@@ -83,6 +105,18 @@ static void a_flood_throws_itself_out_first(void **state)
     for (uint32_t i = 0; i < scene.count; i++)
         assert_int_equal(is_ended(&scene, i), i >= 4 && i < 20);
     end(&scene);
+}
+
+static void a_flood_throws_itself_out_first(void **state)
+{
+    (void)state;
+    flood(false);
+}
+
+static void ipv4_hosts_differ_on_an_ipv6_listener(void **state)
+{
+    (void)state;
+    flood(true);
 }
 
 static void who_has_delivered_stays(void **state)
@@ -177,6 +211,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_flood_throws_itself_out_first),
+        cmocka_unit_test(ipv4_hosts_differ_on_an_ipv6_listener),
         cmocka_unit_test(who_has_delivered_stays),
         cmocka_unit_test(a_descriptor_is_used_again),
         cmocka_unit_test(nobody_else_is_shut),

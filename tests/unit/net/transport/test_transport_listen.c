@@ -100,9 +100,9 @@ static void what_cannot_be_is_told(void **state)
         {"tcp://nobody:7400", "tcp://nobody:7400: cannot resolve this name to an address"},
         {"tcp://slow:7400", "tcp://slow:7400: cannot resolve this name to an address"},
         {"tcp://elsewhere:7400",
-         "203.0.113.1 is not an address of this machine: listen on tcp://0.0.0.0:"},
+         "203.0.113.1 is not an address of this machine: listen on tcp://*:"},
         {"tcp://203.0.113.3:7400",
-         "203.0.113.3 is not an address of this machine: listen on tcp://0.0.0.0:"},
+         "203.0.113.3 is not an address of this machine: listen on tcp://*:"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
