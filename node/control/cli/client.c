@@ -25,6 +25,7 @@
 #include "store/search/thesaurus/slot.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/file.h"
+#include "store/util/os/temporary_file.h"
 
 enum {
     BUSY_WAIT_MS = 20000,
@@ -64,6 +65,15 @@ bool fc_journal_error_print(struct fc_cli *cli, enum fc_err err,
                     "%s/store/data.mdb: cannot recover from a crash while %s has the file open; "
                     "stop that process or wait for it, then try again",
                     cli->home.path, who);
+        cli->status = fc_cli_exit(err);
+        return true;
+    }
+    if (damage->uncopied) {
+        fc_cli_warn(cli,
+                    "%s/store is read-only and was not closed, and there is no room in %s for a "
+                    "copy in which to replay its journal; set TMPDIR to a writable folder that "
+                    "can hold data.mdb, or make the home writable",
+                    cli->home.path, fc_temporary_file_folder());
         cli->status = fc_cli_exit(err);
         return true;
     }
@@ -112,7 +122,8 @@ static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
                               struct fc_client *client)
 {
     char *path = fc_home_path(&cli->home, "store");
-    struct fc_kv_lmdb_config kv_config = {.path = path, .damage = damage};
+    struct fc_kv_lmdb_config kv_config = {
+        .path = path, .if_read_only = FC_LMDB_READ, .damage = damage};
     struct fc_replica_config config = {.verifier = fc_verifier_plain(),
                                        .observer = &fc_search_index};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
@@ -204,11 +215,17 @@ static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
         char *path = fc_home_path(&cli->home, "fedcat.sock");
         enum fc_err err =
             path ? fc_socket_connect_within(path, client->timeout_s, &client->fd) : FC_E_NOMEM;
+        /* Connecting needs write permission. The store's lock tells whether anybody listens. */
+        const bool is_denied = err == FC_E_IO && errno == EACCES;
         free(path);
         client->timed_out = err == FC_E_AGAIN;
-        if (err != FC_E_MISSING)
+        if (err != FC_E_MISSING && !is_denied)
             return err;
         err = open_store(cli, damage, client);
+        if (err == FC_E_LOCKED && is_denied) {
+            errno = EACCES;
+            return FC_E_IO;
+        }
         if (err == FC_OK)
             describe_self(cli, client);
         if (err != FC_E_LOCKED || fc_clock_mono_us() > until_us)
@@ -461,6 +478,9 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
              fc_clock_mono_us() - started_us < BUSY_WAIT_MS * 1000ull);
     if (fc_span_eq(text, fc_span_str("the request is not one of this version")))
         text = fc_span_str("the node runs an earlier release: restart it to run this one");
+    if (code == FC_E_IO && text.len == 0 && client->replica &&
+        fc_kv_lmdb_is_read_only(fc_replica_kv(client->replica)))
+        text = fc_span_str("the home is read-only: check its mount and its permissions");
     size_t len = err == FC_OK && text.len < sizeof client->text ? text.len : 0;
     if (len)
         memcpy(client->text, text.data, len);

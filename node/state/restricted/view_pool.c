@@ -117,8 +117,13 @@ static enum fc_err open_view(struct fc_private_views *views, struct fc_private_v
                              bool create)
 {
     char *path = view_path(views->home, view->key.name);
-    const struct fc_kv_lmdb_config kv_config = {
-        .path = path, .create = create, .map_bytes = FIRST_MAP_BYTES};
+    /* A view must catch up before it is read, so in a read-only home that is done in a copy. */
+    const bool is_read_only = fc_kv_lmdb_is_read_only(fc_replica_kv(views->watch.source));
+    const struct fc_kv_lmdb_config kv_config = {.path = path,
+                                                .create = create,
+                                                .map_bytes = FIRST_MAP_BYTES,
+                                                .if_read_only =
+                                                    is_read_only ? FC_LMDB_COPY : FC_LMDB_FAIL};
     struct fc_replica_config config = {.verifier = fc_verifier_plain(),
                                        .federation = views->federation,
                                        .create = create,

@@ -17,6 +17,7 @@
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/internal.h"
 #include "store/kv/lmdb/pages.h"
+#include "store/kv/lmdb/read_only.h"
 #include "store/kv/lmdb/spare.h"
 #include "store/util/os/path.h"
 
@@ -298,7 +299,7 @@ static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
     lmdb->unreplayed = false;
     lmdb->flush_error = 0;
 
-    enum fc_err err = fc_lmdb_recovery_begin(&recovery, lmdb->dir, damage);
+    enum fc_err err = fc_lmdb_recovery_begin(&recovery, lmdb->dir, lmdb->data, damage);
     bool replays = !err && recovery.replay_count > 0;
     if (replays)
         err = replay_journal(lmdb, &recovery);
@@ -338,7 +339,7 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
     enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync(lmdb->dir) : FC_OK;
     lmdb->dir_unsynced = err != FC_OK;
-    if (!err)
+    if (!err && !lmdb->is_read_only)
         err = recover(lmdb, damage);
     if (!err && !lmdb->unreplayed)
         err = open_recovered(lmdb);
@@ -419,6 +420,46 @@ enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_dama
     lmdb->dir_unsynced = interrupted;
     if (err)
         return err;
+    return open_data(lmdb, damage);
+}
+
+/* Recovers the copy that `lmdb->data` leads to. The journal stays, because the store needs it. */
+static enum fc_err recover_copy(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
+{
+    struct fc_lmdb_recovery recovery;
+    enum fc_err err = fc_lmdb_recovery_begin(&recovery, lmdb->dir, lmdb->data, damage);
+    if (!err && recovery.replay_count > 0)
+        err = replay_journal(lmdb, &recovery);
+    if (!err)
+        err = fc_lmdb_recovery_unmark(&recovery);
+    if (err == FC_E_FULL && damage)
+        damage->uncopied = true;
+    fc_lmdb_recovery_finish(&recovery);
+    return err;
+}
+
+/* LMDB's lock file cannot be written either. It is not needed, because the owner's lock keeps other
+ * writers out. */
+enum fc_err fc_lmdb_open_read_only(struct lmdb *lmdb, bool writable_copy,
+                                   struct fc_lmdb_damage *damage)
+{
+    bool needs_recovery = false;
+    lmdb->is_read_only = true;
+    lmdb->flags |= MDB_NOLOCK | MDB_NOSYNC;
+    enum fc_err err = fc_lmdb_read_only_lock(lmdb->dir, &lmdb->owner);
+    if (!err)
+        err = fc_lmdb_recovery_is_needed(lmdb->dir, lmdb->data, &needs_recovery);
+    if (!err && (needs_recovery || writable_copy)) {
+        err = fc_lmdb_read_only_copy(&lmdb->data, &lmdb->copy_fd);
+        if (damage)
+            damage->uncopied = err != FC_OK;
+    }
+    if (!err && needs_recovery)
+        err = recover_copy(lmdb, damage);
+    if (err)
+        return err;
+    if (!writable_copy)
+        lmdb->flags |= MDB_RDONLY;
     return open_data(lmdb, damage);
 }
 

@@ -57,6 +57,10 @@ struct lmdb {
     char *dir;
     char *data; /* the path of the data file */
     int owner;  /* descriptor of the lock file that makes this process the owner */
+    /* The files in `dir` cannot be written. `data` may then lead to a copy, which `copy_fd` keeps.
+     */
+    bool is_read_only;
+    int copy_fd;
     MDB_env *env;
     unsigned flags; /* always passed to mdb_env_open */
     MDB_dbi tables[FC_TABLE_COUNT];
@@ -222,6 +226,11 @@ bool fc_lmdb_is_unusable(const struct lmdb *lmdb);
 /* Locks the store's directory, creates the data file if needed and allowed, and opens it with
  * recovery. `damage` may be NULL. */
 enum fc_err fc_lmdb_open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage);
+
+/* The same for a store that cannot be written. With `writable_copy`, it opens a copy for writing.
+ */
+enum fc_err fc_lmdb_open_read_only(struct lmdb *lmdb, bool writable_copy,
+                                   struct fc_lmdb_damage *damage);
 
 /* A copy of a store can have deferred changes appended after the pages of its data file. Cuts these
  * off `file` and applies them as a commit. Does not sync the file. */

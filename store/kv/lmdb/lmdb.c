@@ -8,6 +8,7 @@
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/internal.h"
 #include "store/kv/lmdb/pages.h"
+#include "store/kv/lmdb/read_only.h"
 #include "store/kv/lmdb/spare.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
@@ -234,6 +235,8 @@ static void lmdb_close(struct fc_kv *kv)
     fc_buf_finish(&lmdb->changes);
     if (lmdb->owner >= 0)
         close(lmdb->owner);
+    if (lmdb->copy_fd >= 0)
+        close(lmdb->copy_fd);
     free(lmdb->dir);
     free(lmdb->data);
     free(lmdb);
@@ -270,6 +273,15 @@ static const struct fc_kv_ops lmdb_ops = {
     .unmark = fc_lmdb_unmark,
 };
 
+static enum fc_err open_files(struct lmdb *lmdb, const struct fc_kv_lmdb_config *config)
+{
+    const bool repairs = config->damage && config->damage->repair;
+    if (config->if_read_only == FC_LMDB_FAIL || repairs || !fc_lmdb_read_only_applies(lmdb->dir))
+        return fc_lmdb_open_dir(lmdb, config->create, config->damage);
+    assert(!config->journal);
+    return fc_lmdb_open_read_only(lmdb, config->if_read_only == FC_LMDB_COPY, config->damage);
+}
+
 enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv **kv)
 {
     *kv = NULL;
@@ -281,7 +293,7 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
     fc_lmdb_advice_init(&lmdb->advice);
     lmdb->large_bytes = config->large_bytes ? config->large_bytes : large_bytes_default;
     (void)pthread_mutex_init(&lmdb->readers_mutex, NULL); /* has nothing to fail at */
-    lmdb->owner = -1;
+    lmdb->owner = lmdb->copy_fd = -1;
     lmdb->flags = MDB_NOSUBDIR | MDB_NOTLS | (config->unsynced ? MDB_NOSYNC : 0);
     lmdb->journaled = config->journal && !config->unsynced;
     lmdb->defers = lmdb->journaled && config->defers;
@@ -291,15 +303,18 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
     lmdb->map_bytes_max = config->map_bytes_max;
     lmdb->dir = strdup(config->path);
     lmdb->data = fc_path_join(config->path, FC_LMDB_DATA);
-    enum fc_err err = lmdb->dir && lmdb->data
-                          ? fc_lmdb_open_dir(lmdb, config->create, config->damage)
-                          : FC_E_NOMEM;
+    enum fc_err err = lmdb->dir && lmdb->data ? open_files(lmdb, config) : FC_E_NOMEM;
     if (err) {
         lmdb_close(&lmdb->base);
         return err;
     }
     *kv = &lmdb->base;
     return FC_OK;
+}
+
+bool fc_kv_lmdb_is_read_only(const struct fc_kv *kv)
+{
+    return kv->ops == &lmdb_ops && ((const struct lmdb *)kv)->is_read_only;
 }
 
 enum fc_err fc_kv_lmdb_flush(struct fc_kv *kv)

@@ -11,6 +11,16 @@
 #include "store/kv/core/kv.h"
 #include "store/kv/lmdb/recovery.h"
 
+/* What opening does if this process cannot write to the store's files. A copy is an unnamed
+ * temporary file (store/util/os/temporary_file.h), so the store itself never changes. */
+enum fc_lmdb_if_read_only {
+    FC_LMDB_FAIL,
+    /* Opens it for reading, and write transactions fail with FC_E_IO. A store that was not closed
+     * is recovered in a copy. */
+    FC_LMDB_READ,
+    FC_LMDB_COPY, /* works in a copy, whose changes are lost on closing; for derived data */
+};
+
 struct fc_kv_lmdb_config {
     const char *path;       /* a directory; made with mode 0700 when absent */
     bool create;            /* else FC_E_MISSING when there is no store */
@@ -24,6 +34,7 @@ struct fc_kv_lmdb_config {
     uint32_t direct_commits;
     uint64_t
         large_bytes; /* from here on it may not fit memory (store/kv/lmdb/madvise.h); 0: 2 GiB */
+    enum fc_lmdb_if_read_only if_read_only; /* only FC_LMDB_FAIL with `journal` */
     /* NULL, or where to report a damaged journal, and whether to repair it */
     struct fc_lmdb_damage *damage;
 };
@@ -32,6 +43,9 @@ struct fc_kv_lmdb_config {
  * A store that has no room to replay its journal opens all the same, and refuses writes until there
  * is. */
 FC_MUST_USE enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv **kv);
+
+/* Whether the store was opened as `if_read_only` allows. False for another backend. */
+bool fc_kv_lmdb_is_read_only(const struct fc_kv *kv);
 
 /* Writes deferred commits to the data file. Not while a writer is open. The errors of fc_kv_commit,
  * which lose nothing here.

@@ -2,14 +2,12 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "store/kv/journal/changes.h"
 #include "store/kv/journal/records.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/pages.h"
-#include "store/util/os/path.h"
 
 static enum fc_err sync_data(const struct fc_lmdb_recovery *recovery)
 {
@@ -38,15 +36,11 @@ enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery)
 
 /* Opens the data file, and reads its mark, its newest commit and the journal. A commit's `head` is
  * the contents of its LMDB meta page, from which all its other pages are reached. */
-static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journal_state *newest)
+static enum fc_err read_files(struct fc_lmdb_recovery *recovery, const char *data, int access_mode,
+                              struct fc_journal_state *newest)
 {
-    char *path = fc_path_join(recovery->dir, FC_LMDB_DATA);
-    if (!path)
-        return FC_E_NOMEM;
-    recovery->fd = open(path, O_RDWR | O_CLOEXEC);
+    recovery->fd = open(data, access_mode | O_CLOEXEC);
     enum fc_err err = recovery->fd < 0 ? fc_lmdb_errno(errno) : FC_OK;
-    free(path);
-
     if (!err)
         err = fc_lmdb_pages_marked(recovery->fd, &recovery->mark);
     if (!err)
@@ -160,6 +154,20 @@ enum fc_err fc_lmdb_repair_end(const char *dir)
 
 /* -- recovery ---------------------------------------------------------------------------------- */
 
+enum fc_err fc_lmdb_recovery_is_needed(const char *dir, const char *data, bool *is_needed)
+{
+    struct fc_lmdb_recovery recovery = {.dir = dir, .fd = -1};
+    struct fc_journal_state newest = {0};
+    bool is_repairing = false;
+    enum fc_err err = read_files(&recovery, data, O_RDONLY, &newest);
+    if (!err)
+        err = fc_lmdb_flag_get(dir, FC_LMDB_REPAIR, &is_repairing);
+    *is_needed =
+        is_repairing || recovery.mark != FC_JOURNAL_NONE || needs_journal(&recovery, newest.number);
+    fc_lmdb_recovery_finish(&recovery);
+    return err;
+}
+
 /* Tells three cases apart:
  *
  * - The data file does not need the journal. Nothing is changed.
@@ -167,7 +175,7 @@ enum fc_err fc_lmdb_repair_end(const char *dir)
  *   base.
  * - It needs the journal, which is damaged. That is an error unless `damage->repair` is set. */
 enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
-                                   struct fc_lmdb_damage *damage)
+                                   const char *data, struct fc_lmdb_damage *damage)
 {
     const struct fc_journal_left *journal = &recovery->journal;
     struct fc_lmdb_damage unreported = {0};
@@ -175,7 +183,7 @@ enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char
     *recovery = (struct fc_lmdb_recovery){.dir = dir, .fd = -1};
     if (!damage)
         damage = &unreported;
-    enum fc_err err = read_files(recovery, &newest);
+    enum fc_err err = read_files(recovery, data, O_RDWR, &newest);
     if (!err)
         err = fc_lmdb_flag_get(dir, FC_LMDB_REPAIR, &damage->resumed);
     if (err)

@@ -26,6 +26,7 @@ struct fc_lmdb_damage {
     /* Results. */
     bool shared;    /* recovery has to wait (FC_E_LOCKED): another process has the data file open */
     int shared_pid; /* that process, or 0 */
+    bool uncopied;  /* the store is read-only, and no copy could be made in which to recover it */
     bool found;     /* the journal is damaged, or a repair is unfinished */
     bool resumed;   /* an earlier repair was interrupted; what that one dropped is not counted */
     bool counted;   /* `lost` is exact; otherwise more commits may have been lost */
@@ -45,11 +46,16 @@ struct fc_lmdb_recovery {
     uint32_t replay_count;          /* how many of its records the caller has to replay */
 };
 
-/* Rolls the data file back to the commit from which the replay starts. `damage` may be NULL. Finish
- * `recovery` even on failure. Fails with FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL,
- * FC_E_IO or FC_E_NOMEM. */
+/* Sets `*is_needed` unless LMDB can open the file `data` as it is, and finds all commits in it.
+ * Changes nothing. Fails with FC_E_CORRUPT, FC_E_VERSION, FC_E_IO or FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_lmdb_recovery_is_needed(const char *dir, const char *data,
+                                                   bool *is_needed);
+
+/* Rolls the data file back to the commit from which the replay starts. `data` is the path of that
+ * file, or of a copy. `damage` may be NULL. Finish `recovery` even on failure. Fails with
+ * FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
-                                               struct fc_lmdb_damage *damage);
+                                               const char *data, struct fc_lmdb_damage *damage);
 
 /* LMDB refuses a marked file. So remove the mark before it opens the file for the replay, and set
  * it again afterwards. */

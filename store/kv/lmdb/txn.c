@@ -23,6 +23,10 @@ enum fc_err fc_lmdb_prepare(struct lmdb *lmdb, bool write)
     enum fc_err err = FC_OK;
     if (write && lmdb->writer)
         return FC_E_LOCKED;
+    if (write && (lmdb->flags & MDB_RDONLY)) {
+        errno = EROFS;
+        return FC_E_IO;
+    }
     /* Reopening the store and growing its map are possible only while `open`, the number of open
      * transactions, is 0. */
     if (fc_lmdb_is_unusable(lmdb))

@@ -11,21 +11,7 @@
 #include <unistd.h>
 
 #include "store/util/os/resident_budget.h"
-
-/* Returns the descriptor of a new file without a name, or -1. */
-static int open_temporary_file(void)
-{
-    const char *tmpdir = getenv("TMPDIR"), *folder = tmpdir && *tmpdir ? tmpdir : "/var/tmp";
-    int fd = open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
-    char *path = NULL;
-    if (fd >= 0 || asprintf(&path, "%s/fedcat-XXXXXX", folder) < 0)
-        return fd;
-    fd = mkostemp(path, O_CLOEXEC); /* some file systems do not support unnamed files */
-    if (fd >= 0)
-        (void)unlink(path);
-    free(path);
-    return fd;
-}
+#include "store/util/os/temporary_file.h"
 
 /* Registers a mapping, and turns off read-ahead if the budget is tight. With read-ahead, the kernel
  * caches a file in units of up to 2 MiB and maps a whole unit on each fault, so a few scattered
@@ -42,7 +28,7 @@ static void add_to_budget(void *memory, size_t bytes)
 static void *map_temporary_file(size_t bytes)
 {
     void *memory = MAP_FAILED;
-    int fd = open_temporary_file();
+    int fd = fc_temporary_file_open();
     if (fd >= 0 && posix_fallocate(fd, 0, (off_t)bytes) == 0)
         memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
     if (fd >= 0)
