@@ -60,7 +60,7 @@ static enum fc_backup_state state_of_incomplete(const char *path, const struct f
 }
 
 enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node_key,
-                                     uint64_t *time_ms)
+                                     struct fc_backup_age *age)
 {
     struct stat info;
     if (lstat(path, &info) != 0 || !S_ISDIR(info.st_mode))
@@ -75,8 +75,9 @@ enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node
                                             FC_BACKUP_INVENTORY_BYTES, &inventory) == FC_OK &&
                          fc_json_get_hex32(inventory, "node_key", owner.b) == FC_OK &&
                          fc_key_eq(&owner, node_key);
-    if (time_ms)
-        *time_ms = fc_state_file_number(inventory, "time_ms");
+    if (age)
+        *age = (struct fc_backup_age){fc_state_file_number(inventory, "serial"),
+                                      fc_state_file_number(inventory, "time_ms")};
     fc_json_free(inventory);
     return is_ours && has_file(path, "store/data.mdb") ? FC_BACKUP_COMPLETE : FC_BACKUP_FOREIGN;
 }

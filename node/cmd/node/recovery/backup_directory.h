@@ -18,10 +18,15 @@ enum fc_backup_state {
     FC_BACKUP_COMPLETE,
 };
 
-/* Classifies the directory for the node with this key. For a complete backup, sets `*time_ms`
+struct fc_backup_age {
+    uint64_t serial; /* its number in a series; 0 outside one, or if release 0.5 made it */
+    uint64_t time_ms;
+};
+
+/* Classifies the directory for the node with this key. For any node's complete backup, sets `*age`
  * unless that is NULL. */
 enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node_key,
-                                     uint64_t *time_ms);
+                                     struct fc_backup_age *age);
 
 /* Whether any node's backup is being written there, or was interrupted. */
 bool fc_backup_is_incomplete(const char *path);

@@ -137,7 +137,7 @@ static void describe_token_rights(struct fc_json *json, const struct fc_token *t
     fc_json_end(json);
 }
 
-static enum fc_err write_inventory(const struct fc_home *home, struct fc_buf *out)
+static enum fc_err write_inventory(const struct fc_home *home, uint64_t serial, struct fc_buf *out)
 {
     struct fc_token *tokens = NULL;
     char **names = NULL, hex[65];
@@ -150,6 +150,8 @@ static enum fc_err write_inventory(const struct fc_home *home, struct fc_buf *ou
     fc_json_object(json, NULL);
     fc_json_text(json, "node_key", read_public_key_hex(home, "node", "", hex) ? hex : NULL);
     fc_json_uint(json, "time_ms", fc_clock_wall_ms());
+    if (serial > 0)
+        fc_json_uint(json, "serial", serial);
     fc_json_object(json, "feed_keys");
     for (size_t i = 0; i < name_count; i++)
         if (read_public_key_hex(home, "feed", names[i], hex))
@@ -178,14 +180,14 @@ static enum fc_err write_inventory(const struct fc_home *home, struct fc_buf *ou
     return err;
 }
 
-enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup)
+enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup, uint64_t serial)
 {
     struct fc_home backup_home = {0};
     struct fc_buf text = {0};
     char *path = fc_path_join(backup, name_in_backup);
     enum fc_err err = path ? fc_home_init(&backup_home, backup) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = write_inventory(&cli->home, &text);
+        err = write_inventory(&cli->home, serial, &text);
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&text), 0600, false);
     if (err == FC_OK)

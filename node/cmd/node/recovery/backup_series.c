@@ -30,18 +30,28 @@ static enum fc_exit remove_backup(struct fc_cli *cli, const struct fc_backup_ser
     return FC_EXIT_OK;
 }
 
-static enum fc_exit remove_interrupted(struct fc_cli *cli, const struct fc_backup_series *series)
+static void remove_interrupted(struct fc_cli *cli, const struct fc_backup_series *series,
+                               const struct fc_directory *list)
 {
-    struct fc_directory list;
-    const enum fc_err err = fc_directory_list(series->folder, name_pattern, &list);
-    if (err != FC_OK)
-        return fc_cli_fail(cli, err, "%s", series->folder);
     /* One that cannot be deleted is reported, and does not keep the next from being made. */
-    for (size_t i = 0; i < list.count; i++)
-        if (fc_backup_state(list.entries[i].path, &series->node_key, NULL) == FC_BACKUP_INTERRUPTED)
-            (void)remove_backup(cli, series, list.entries[i].path, "was interrupted");
-    fc_directory_finish(&list);
-    return FC_EXIT_OK;
+    for (size_t i = 0; i < list->count; i++) {
+        const char *path = list->entries[i].path;
+        if (fc_backup_state(path, &series->node_key, NULL) == FC_BACKUP_INTERRUPTED)
+            (void)remove_backup(cli, series, path, "was interrupted");
+    }
+}
+
+/* Other nodes' backups count too, so that the numbers go on after a machine was replaced. */
+static uint64_t next_serial(const struct fc_backup_series *series, const struct fc_directory *list)
+{
+    uint64_t highest = 0;
+    for (size_t i = 0; i < list->count; i++) {
+        struct fc_backup_age age = {0};
+        (void)fc_backup_state(list->entries[i].path, &series->node_key, &age);
+        if (age.serial > highest && age.serial < UINT32_MAX)
+            highest = age.serial;
+    }
+    return highest + 1;
 }
 
 /* Checks the free space, if the folder is on the node's own disk. Twice the store's size is needed:
@@ -81,15 +91,21 @@ static char *next_path(const char *folder)
 }
 
 enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup_series *series,
-                                      uint64_t store_bytes, char **path)
+                                      uint64_t store_bytes, uint64_t *serial, char **path)
 {
+    struct fc_directory list;
     *path = NULL;
     if (mkdir(series->folder, 0700) != 0 && errno != EEXIST)
         return fc_cli_fail(cli, fc_file_error(errno), "cannot create the directory %s",
                            series->folder);
-    enum fc_exit status = remove_interrupted(cli, series);
-    if (status == FC_EXIT_OK)
-        status = check_space(cli, series->folder, store_bytes);
+    const enum fc_err err = fc_directory_list(series->folder, name_pattern, &list);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", series->folder);
+    remove_interrupted(cli, series, &list);
+    *serial = next_serial(series, &list);
+    fc_directory_finish(&list);
+
+    const enum fc_exit status = check_space(cli, series->folder, store_bytes);
     if (status != FC_EXIT_OK)
         return status;
     *path = next_path(series->folder);
@@ -100,38 +116,61 @@ enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup
 
 struct dated_backup {
     const char *path;
-    uint64_t time_ms;
+    struct fc_backup_age age;
 };
 
-static int by_time_newest_first(const void *a, const void *b)
+static int newest_first(const void *a, const void *b)
 {
-    const struct dated_backup *x = a, *y = b;
+    const struct fc_backup_age *x = &((const struct dated_backup *)a)->age;
+    const struct fc_backup_age *y = &((const struct dated_backup *)b)->age;
+    if (x->serial != y->serial)
+        return x->serial < y->serial ? 1 : -1;
     return (x->time_ms < y->time_ms) - (x->time_ms > y->time_ms);
 }
 
 /* Lists the complete backups other than `newest`, latest first, and returns their number. Counts in
- * `*foreign` those that this node did not make.
- *
- * A backup dated in the future was made with a wrong clock. It counts as the oldest, or it would
- * stay until that date and displace a real one. */
+ * `*foreign` those that this node did not make. */
 static size_t list_older_backups(const struct fc_backup_series *series,
                                  const struct fc_directory *list, const char *newest,
                                  struct dated_backup *out, size_t *foreign)
 {
-    const uint64_t now_ms = fc_clock_wall_ms();
     size_t count = 0;
     for (size_t i = 0; i < list->count; i++) {
-        uint64_t time_ms = 0;
+        struct fc_backup_age age = {0};
         const struct fc_directory_entry *entry = &list->entries[i];
-        const enum fc_backup_state state =
-            fc_backup_state(entry->path, &series->node_key, &time_ms);
+        const enum fc_backup_state state = fc_backup_state(entry->path, &series->node_key, &age);
         if (state == FC_BACKUP_FOREIGN)
             (*foreign)++;
         if (state == FC_BACKUP_COMPLETE && strcmp(entry->name, strrchr(newest, '/') + 1) != 0)
-            out[count++] = (struct dated_backup){entry->path, time_ms <= now_ms ? time_ms : 0};
+            out[count++] = (struct dated_backup){entry->path, age};
     }
-    qsort(out, count, sizeof *out, by_time_newest_first);
+    qsort(out, count, sizeof *out, newest_first);
     return count;
+}
+
+/* Deletes those of the sorted backups that have `keep` newer ones, counting the one just made.
+ *
+ * If one without a serial number is dated in the future, the clock was wrong then or is wrong now.
+ * It may be the newest or the oldest, so it is not counted against those that are dated in the
+ * past, and the series is longer until numbered backups have displaced both. */
+static enum fc_exit remove_surplus(struct fc_cli *cli, const struct fc_backup_series *series,
+                                   const struct dated_backup *older, size_t count)
+{
+    const uint64_t now_ms = fc_clock_wall_ms();
+    enum fc_exit status = FC_EXIT_OK;
+    size_t in_future = 0;
+    for (size_t i = 0; i < count; i++) {
+        size_t newer = 1 + i;
+        if (older[i].age.serial == 0 && older[i].age.time_ms > now_ms)
+            in_future++;
+        else
+            newer -= in_future;
+        if (newer >= series->keep &&
+            remove_backup(cli, series, older[i].path,
+                          "is not among the newest that --keep asks for") != FC_EXIT_OK)
+            status = FC_EXIT_PARTLY;
+    }
+    return status;
 }
 
 enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_series *series,
@@ -147,12 +186,7 @@ enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_s
 
     size_t foreign = 0;
     const size_t count = list_older_backups(series, &list, newest, older, &foreign);
-    enum fc_exit status = FC_EXIT_OK;
-    /* `newest` is not in the list, but counts towards `keep`. */
-    for (size_t i = series->keep - 1; i < count; i++)
-        if (remove_backup(cli, series, older[i].path,
-                          "is not among the newest that --keep asks for") != FC_EXIT_OK)
-            status = FC_EXIT_PARTLY;
+    const enum fc_exit status = remove_surplus(cli, series, older, count);
     if (foreign > 0)
         fc_cli_warn(cli,
                     "%s also has backups that this node did not make (%zu); they may hold erased "

@@ -27,6 +27,7 @@ struct backup {
     struct fc_client *client;
     struct fc_key node_key;
     bool is_verified; /* because older ones are deleted for it */
+    uint64_t serial;  /* in its series, or 0 */
 };
 
 static void note_damage(void *ctx, const struct fc_damage *damage)
@@ -84,7 +85,7 @@ static enum fc_exit fill(const struct backup *backup, const char *path)
     err = fc_backup_copy_settings(cli->home.path, path);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot back up fedcat.yaml and bootstrap.json");
-    status = fc_inventory_back_up(cli, path);
+    status = fc_inventory_back_up(cli, path, backup->serial);
     err = status == FC_EXIT_OK ? fc_backup_complete(path) : FC_OK;
     return err == FC_OK ? status : fc_cli_fail(cli, err, "%s", path);
 }
@@ -185,7 +186,8 @@ static enum fc_exit back_up(struct fc_cli *cli, struct fc_client *client, void *
         return fc_client_fail(cli, client, err, "status");
     const struct fc_backup_series series = {input->path, backup.node_key, input->keep};
     char *path = NULL;
-    enum fc_exit status = fc_backup_series_prepare(cli, &series, node.used_bytes, &path);
+    enum fc_exit status =
+        fc_backup_series_prepare(cli, &series, node.used_bytes, &backup.serial, &path);
     if (status == FC_EXIT_OK)
         status = make_backup(&backup, path);
     if (status == FC_EXIT_OK)

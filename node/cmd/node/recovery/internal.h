@@ -76,8 +76,9 @@ enum fc_exit fc_recovery_key_resume(struct fc_cli *cli, const char *current_name
 
 /* -- backup_inventory.c ------------------------------------------------------------------------ */
 
-/* Writes the inventory and the sources into the backup directory. */
-enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup);
+/* Writes the inventory and the sources into the backup directory. `serial` is the backup's number
+ * in its series, or 0. */
+enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup, uint64_t serial);
 
 /* Restores the inventory, sources and marks. `replica` is the backup's store. If the home is the
  * one that was backed up, it keeps its own sources and marks. Returns file errors. */
