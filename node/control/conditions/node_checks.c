@@ -28,8 +28,10 @@ static void check_peers(const struct fc_condition_check *check)
     /* When the node was last in sync or, if it never was, when it started. */
     const uint64_t synced_ms = core->synced_ms ? core->synced_ms : status->started_ms;
     /* `open` counts the connected peers, and `current_with` those that the node is in sync with,
-     * apart from feeds that wait for disk space. */
-    if (core->open == 0 && status->health.expects_peers)
+     * apart from feeds that wait for disk space. Peers refuse an applicant, so only the bootstrap
+     * report can tell whether it lacks them for another reason, and raises the condition then. */
+    if (core->open == 0 && status->health.expects_peers &&
+        status->health.membership != FC_MEMBERSHIP_NONE)
         fc_conditions_add_count(check->out, FC_CONDITION_NO_PEERS, 1);
     if (core->open > 0 && core->current_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
         fc_conditions_add_count(check->out, FC_CONDITION_BEHIND, 1);

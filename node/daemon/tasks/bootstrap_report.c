@@ -1,6 +1,7 @@
 /* Explains why a node has no peers, for `status` and the log. */
 #include "node/daemon/tasks/bootstrapper.h"
 
+#include "node/control/rpc/health.h"
 #include "node/os/clock.h"
 #include "node/state/home/revocation.h"
 
@@ -163,9 +164,24 @@ static uint64_t states_checksum(const struct fc_core *core)
     return sum;
 }
 
+/* Raises `no_peers` for a node that is not a member, if it cannot even reach a peer. */
+static void post_no_peers(struct fc_bootstrapper *boot, uint64_t now_us)
+{
+    const bool is_lone_applicant = boot->isolated_us > 0 && boot->service->expects_peers &&
+                                   fc_health_of(boot->service).membership == FC_MEMBERSHIP_NONE;
+    const struct problem *problem = is_lone_applicant ? diagnose(boot, now_us) : NULL;
+    const bool holds = problem == &unreachable;
+    if (holds && !boot->posted_no_peers)
+        fc_board_post(boot->log->board, FC_CONDITION_NO_PEERS, "", problem->text);
+    else if (!holds && boot->posted_no_peers)
+        fc_board_withdraw(boot->log->board, FC_CONDITION_NO_PEERS, "");
+    boot->posted_no_peers = holds;
+}
+
 void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us)
 {
     const struct fc_core *core = boot->service->core;
+    post_no_peers(boot, now_us);
     if (boot->isolated_us == 0) {
         if (boot->logged_us)
             fc_log_say(boot->log, FC_LOG_INFO, "connected to the federation");

@@ -24,6 +24,7 @@ struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
     uint64_t isolated_us;   /* since when the node has had no peers; 0: it has some */
     uint64_t logged_us;     /* when a problem was last logged; 0: not since it had peers */
     uint64_t logged_states; /* a checksum of the peers' states at that time */
+    bool posted_no_peers;   /* that condition is on the board */
 };
 
 /* Reads bootstrap.json, if there is one, and gives the core its first list. Errors: those of

@@ -67,7 +67,7 @@
       "Read the log. The node retries by itself.") \
     X(NOT_READY, "not_ready", WARNING, 3600, DETAILS_HERE, "FedcatNotReady", \
       "The node cannot serve the whole catalogue yet.", \
-      "Wait if it is new or was just upgraded; otherwise check its peers.") \
+      "Wait if it is new, was just upgraded or awaits admission; otherwise check its peers.") \
     X(NO_PEERS, "no_peers", WARNING, 900, DETAILS_ABOVE, "FedcatAlone", \
       "The node is not connected to any other.", \
       "Check the network and the bootstrap addresses.") \
