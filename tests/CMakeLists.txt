@@ -73,6 +73,7 @@ target_link_libraries(age_index PRIVATE fc_store fc_lmdb)
 add_executable(print_context tools/print_context.c)
 target_link_libraries(print_context PRIVATE fc_node)
 add_library(skew MODULE tools/skew.c)
+add_library(large_pages MODULE tools/large_pages.c)
 add_library(jitter MODULE tools/jitter.c) # for tests/run --jitter
 target_link_libraries(jitter PRIVATE fc_options)
 file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
@@ -99,8 +100,10 @@ foreach(script ${scripts})
     if(short MATCHES "^(dsp_statements|edc_crawl|ldes|source_dataspace)$")
         list(APPEND labels data)
     endif()
-    fc_add_script(e2e_${name} ${script} NEEDS age_index print_context skew LABELS ${labels}
+    fc_add_script(e2e_${name} ${script} NEEDS age_index large_pages print_context skew
+                  LABELS ${labels}
                   ENVIRONMENT AGE_INDEX=$<TARGET_FILE:age_index> SKEW=$<TARGET_FILE:skew>
+                              LARGE_PAGES=$<TARGET_FILE:large_pages>
                               PRINT_CONTEXT=$<TARGET_FILE:print_context>)
 endforeach()
 set_tests_properties(e2e_test_federation_life PROPERTIES COST 200)

@@ -6,6 +6,7 @@
 #include "node/state/home/revocation.h"
 #include "store/core/ledger/traits.h"
 #include "store/index/postings/rebuild.h"
+#include "store/util/os/address_space.h"
 
 struct feed_totals {
     /* The number of documents that have not arrived, and the date of the newest head. */
@@ -124,7 +125,7 @@ static enum fc_err put_status(struct fc_call *call, const struct fc_snapshot *sn
         .map_bytes = snapshot->store.map_bytes,
     };
     if (service->store_fault != FC_OK)
-        status.store_fault = fc_span_str(fc_err_text(service->store_fault));
+        status.store_fault = fc_span_str(fc_address_space_err_text(service->store_fault));
     describe_federation(service, &status);
     describe_certificates(service, call->now_ms, &status);
     enum fc_err err = describe_store(call->replica, &status);

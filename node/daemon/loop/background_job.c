@@ -10,6 +10,7 @@
 #include "node/os/clock.h"
 #include "node/os/socket.h"
 #include "store/kv/lmdb/lmdb.h"
+#include "store/util/os/address_space.h"
 #include "store/util/os/file.h"
 #include "store/util/pack.h"
 
@@ -53,7 +54,8 @@ static void write_copy(void *arg)
 static enum fc_err respond(int client, enum fc_err code, struct fc_span part)
 {
     struct fc_buf response = {0};
-    fc_service_response(code, "", part, &response);
+    fc_service_response(code, code == FC_E_NOMEM ? fc_address_space_err_text(code) : "", part,
+                        &response);
     enum fc_err err = fc_buf_check(&response);
     if (err == FC_OK)
         err = fc_socket_send(client, fc_buf_span(&response));

@@ -24,6 +24,7 @@
 #include "store/kv/lmdb/lmdb.h"
 #include "store/rdf/contexts/operator_folder.h"
 #include "store/util/limits.h"
+#include "store/util/os/address_space.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/library.h"
 
@@ -368,6 +369,10 @@ static void load_libraries(void)
 
 static enum fc_err start(struct fc_daemon *d)
 {
+    /* Later, any thread or allocation may be the one that meets the limit. */
+    const char *limit = fc_address_space_problem();
+    if (limit)
+        fc_log_say(&d->log, FC_LOG_WARNING, "%s", limit);
     load_libraries();
     enum fc_err err = catch_signals(d);
     d->log.board = fc_board_create();

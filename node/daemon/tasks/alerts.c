@@ -11,6 +11,7 @@
 #include "node/state/home/lapsed_decisions.h"
 #include "node/state/home/revocation.h"
 #include "store/core/ledger/recent.h"
+#include "store/util/os/address_space.h"
 #include "store/util/os/file.h"
 #include "store/util/sorted_set.h"
 
@@ -28,7 +29,8 @@ static uint64_t free_bytes(const struct fc_alerts *alerts)
 void fc_alerts_store_failed(struct fc_alerts *alerts, enum fc_err err)
 {
     if (alerts->service->store_fault == FC_OK) {
-        fc_log_say(alerts->log, FC_LOG_ERROR, "cannot write to the store: %s%s", fc_err_text(err),
+        fc_log_say(alerts->log, FC_LOG_ERROR, "cannot write to the store: %s%s",
+                   fc_address_space_err_text(err),
                    err == FC_E_FULL ? "; reads continue and writes will be retried" : "");
     }
     alerts->service->store_fault = err;

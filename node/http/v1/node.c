@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
@@ -313,7 +314,7 @@ static void process_metrics(struct fc_buf *out, uint64_t started_ms)
     if (file && fscanf(file, "%llu %llu", &size, &resident) == 2) {
         fc_metric(out, "process_resident_memory_bytes", "gauge",
                   "Resident memory in bytes, including mapped pages of the store.",
-                  resident * 4096);
+                  resident * (uint64_t)sysconf(_SC_PAGESIZE));
     }
     if (file)
         fclose(file);

@@ -10,6 +10,8 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "store/util/os/address_space.h"
+
 enum fc_err fc_file_error(int error)
 {
     if (error == ENOSPC || error == EDQUOT)
@@ -25,7 +27,7 @@ const char *fc_file_err_text(enum fc_err err)
 {
     static _Thread_local char text[80];
     if (err != FC_E_BOUND || exceeded == 0)
-        return fc_err_text(err);
+        return fc_address_space_err_text(err);
     snprintf(text, sizeof text, "larger than the limit of %zu bytes for such a file", exceeded);
     return text;
 }

@@ -3,14 +3,20 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
+
+#include "store/util/os/address_space.h"
 
 enum { LOADER_EXIT_STATUS = 127 };
 
 static _Noreturn void fail(const char *file)
 {
-    (void)fprintf(stderr, "%s: cannot load the library %s (%s); install or upgrade its package\n",
-                  program_invocation_short_name, file, dlerror());
+    const char *cause = dlerror();
+    const char *limit = cause && strstr(cause, "map") ? fc_address_space_problem() : NULL;
+    (void)fprintf(stderr, "%s: cannot load the library %s (%s); %s\n",
+                  program_invocation_short_name, file, cause,
+                  limit ? limit : "install or upgrade its package");
     _exit(LOADER_EXIT_STATUS);
 }
 

@@ -46,7 +46,7 @@ enum { HUGE_PAGE_BYTES = 2 * 1024 * 1024 };
  * 4 KiB pages alone, page faults take a tenth of the time spent on an RDF graph. */
 static void *map_huge_pages(size_t bytes)
 {
-    const size_t small_page = 4096;
+    const size_t small_page = (size_t)sysconf(_SC_PAGESIZE);
     /* Map one huge page too much, then trim both ends so that the start is aligned. */
     uint8_t *mapping = mmap(NULL, bytes + HUGE_PAGE_BYTES, PROT_READ | PROT_WRITE,
                             MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
