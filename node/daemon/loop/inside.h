@@ -194,6 +194,9 @@ void fc_early_send_look_back(struct fc_daemon *d);
 /* -- systemd.c --------------------------------------------------------------------------------- */
 
 void fc_notify(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Call before a step of the start whose time grows with the store. Shows `step` as the service's
+ * status, and extends the start timeout. */
+void fc_notify_start_step(const char *step);
 /* The watchdog timeout; 0: none. */
 uint64_t fc_notify_watchdog_us(void);
 

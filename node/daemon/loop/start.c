@@ -71,6 +71,7 @@ static enum fc_err settle_feeds(struct fc_daemon *d)
     struct fc_replica *replica = d->replica;
     uint32_t dropped = 0;
     enum fc_err err = FC_E_MAP_FULL;
+    fc_notify_start_step("checking the store against the governors' records");
     while (err == FC_E_MAP_FULL) {
         err = fc_replica_begin(replica);
         if (err == FC_OK)
@@ -102,6 +103,7 @@ static enum fc_err open_replica(struct fc_daemon *d)
                                        .budget = &d->budget};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {
+        fc_notify_start_step("opening the store, and replaying its journal after a crash");
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
         /* A command may be at work in the store, which ends soon; another node does not. */
         bool waits = err == FC_E_LOCKED && !fc_client_node_runs(d->cli);

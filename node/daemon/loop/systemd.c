@@ -1,6 +1,7 @@
 /* systemd notifications, as in sd_notify(3). They do nothing without systemd. */
 #include "node/daemon/loop/inside.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -14,6 +15,13 @@ void fc_notify(const char *format, ...)
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
     sd_notify(0, text);
+}
+
+/* An hour, as for a long request (respond.c): a start that hangs must still end. */
+void fc_notify_start_step(const char *step)
+{
+    static const uint64_t hour_us = 3600ULL * 1000 * 1000;
+    fc_notify("STATUS=%s\nEXTEND_TIMEOUT_USEC=%" PRIu64, step, hour_us);
 }
 
 uint64_t fc_notify_watchdog_us(void)

@@ -87,7 +87,9 @@ def until(word):
     while not any(word in m for m in seen):
         seen.add(s.recv(4096).decode())
 try:
-    until("READY=1"); until("WATCHDOG=1"); until("STATUS=")
+    until("READY=1")
+    assert any("journal" in m and "EXTEND_TIMEOUT_USEC=" in m for m in seen), seen
+    until("WATCHDOG=1"); until("STATUS=in sync")
     # a repair may take longer than a sign of life may be away; the index is made without it
     reindex = subprocess.Popen([sys.argv[1], "reindex", "--quiet", "--home", sys.argv[2]])
     while reindex.poll() is None: # the node blocks once ten messages are unread
