@@ -14,7 +14,9 @@ spec:
     matchLabels: {app: fedcat}
   template:
     metadata:
-      labels: {app: fedcat}
+      # Prometheus's usual configuration for annotated pods copies their labels, so this names the
+      # job that the alert FedcatDown watches. In a PodMonitor, set `jobLabel: job`.
+      labels: {app: fedcat, job: fedcat}
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "7480"
@@ -70,6 +72,10 @@ spec:
             failureThreshold: 8 # a ready node that catches up for a moment keeps its readers
           volumeMounts:
             - {name: home, mountPath: /var/lib/fedcat}
+            - {name: tmp, mountPath: /var/tmp}
+      volumes:
+        # For large imports and harvests. Not `medium: Memory`: these files exist to save memory.
+        - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
     - metadata:
         name: home

@@ -7,6 +7,11 @@ cd "$SCRATCH" || exit
 
 grep -q '^      automountServiceAccountToken: false' "$manifest" || fail "the pod gets an API token"
 
+[ "$(grep -cE '\{name: tmp, (mountPath: /var/tmp|emptyDir: \{\})\}' "$manifest")" = 2 ] ||
+    fail "/var/tmp is not writable"
+job=$(sed -n 's/^ *expr: up{job="\(.*\)"} == 0$/\1/p' "${manifest%/*}/../monitoring/fedcat.rules.yml")
+grep -q "^      labels: {.*job: ${job}[,}]" "$manifest" || fail "FedcatDown does not watch the pod"
+
 # The probe's port is the one that the node listens on, at every address. Here it is on loopback.
 probed=$(sed -n 's/.*httpGet: {path: \(.*\), port: http}/\1/p' "$manifest")
 [ "$probed" = /readyz ] || fail "the probes request $probed"
