@@ -15,7 +15,8 @@ struct fc_condition_inputs {
 };
 
 /* Runs all checks and adds the conditions that hold to `out`. A check that fails is reported as
- * FC_CONDITION_TASK_FAILING, and the others still run. */
+ * FC_CONDITION_TASK_FAILING, and the others still run. On a running node, the conditions that it
+ * could not check stay as they were. */
 void fc_conditions_collect(const struct fc_condition_inputs *inputs, struct fc_conditions *out);
 
 /* Like fc_conditions_collect, but gets the status from the service. Returns the errors of

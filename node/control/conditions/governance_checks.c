@@ -34,9 +34,10 @@ enum fc_err fc_conditions_check_membership(const struct fc_condition_check *chec
         add_expiring_certificate(check, FC_CONDITION_OPERATOR_CERTIFICATE_ENDING,
                                  fc_span_str("the operator"), status->certificate_ms);
 
-    fc_conditions_add_count(check->out, FC_CONDITION_ENTRIES_BLOCKED,
-                            fc_blocked_entries(check->replica, check->home));
-    return FC_OK;
+    uint64_t blocked = 0;
+    const enum fc_err err = fc_blocked_entries(check->replica, check->home, &blocked);
+    fc_conditions_add_count(check->out, FC_CONDITION_ENTRIES_BLOCKED, blocked);
+    return err;
 }
 
 static void add_finding(void *ctx, const struct fc_finding *finding)
@@ -83,7 +84,7 @@ static void check_renewals(const struct fc_condition_check *check)
 enum fc_err fc_conditions_check_decisions(const struct fc_condition_check *check)
 {
     struct fc_pending_summary summary;
-    fc_pending_summary_read(check->home, &summary);
+    const enum fc_err err = fc_pending_summary_read(check->home, &summary);
     /* Renewals have a condition of their own, so they are not counted here. */
     if (summary.decisions > summary.renewals)
         fc_conditions_add_count(check->out, FC_CONDITION_DECISIONS_PENDING,
@@ -93,5 +94,5 @@ enum fc_err fc_conditions_check_decisions(const struct fc_condition_check *check
             fc_conditions_add(check->out, FC_CONDITION_FORWARDING_FAILING, "%s: %s",
                               summary.destinations[i].name, summary.destinations[i].error);
     check_renewals(check);
-    return FC_OK;
+    return err;
 }

@@ -9,6 +9,7 @@
 struct fc_condition_check {
     const struct fc_home *home;
     struct fc_replica *replica;
+    struct fc_board *board; /* NULL if the node is stopped */
     const struct fc_message_status *status;
     const struct fc_config *config; /* as it is in the file, or the defaults if that is invalid */
     uint64_t now_ms;
@@ -17,6 +18,7 @@ struct fc_condition_check {
 
 /* node_checks.c */
 FC_MUST_USE enum fc_err fc_conditions_check_network(const struct fc_condition_check *check);
+FC_MUST_USE enum fc_err fc_conditions_check_mirror(const struct fc_condition_check *check);
 FC_MUST_USE enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check);
 FC_MUST_USE enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *check);
 

@@ -13,7 +13,6 @@
 #include "node/os/clock.h"
 #include "node/state/conditions/damage_mark.h"
 #include "node/state/conditions/last_backup.h"
-#include "node/state/conditions/waiting_feeds.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/restored.h"
 #include "node/state/sparql/status.h"
@@ -68,9 +67,15 @@ enum fc_err fc_conditions_check_network(const struct fc_condition_check *check)
     fc_conditions_add_count(out, FC_CONDITION_DOCUMENTS_MISSING, status->missing);
     /* A witness here is a node whose checkpoints match no state of this node. */
     fc_conditions_add_count(out, FC_CONDITION_CHECKPOINTS_DIFFER, status->witness_count);
-    fc_conditions_add_count(out, FC_CONDITION_MIRROR_FAILING,
-                            fc_sparql_status_is_failing(check->home));
     return FC_OK;
+}
+
+enum fc_err fc_conditions_check_mirror(const struct fc_condition_check *check)
+{
+    bool is_failing = false;
+    const enum fc_err err = fc_sparql_status_is_failing(check->home, &is_failing);
+    fc_conditions_add_count(check->out, FC_CONDITION_MIRROR_FAILING, is_failing);
+    return err;
 }
 
 static void check_backup(const struct fc_condition_check *check)
@@ -92,7 +97,7 @@ static void check_backup(const struct fc_condition_check *check)
 static enum fc_err check_erasure(const struct fc_condition_check *check)
 {
     struct fc_erasure erasure;
-    fc_erasure_read(check->home, &erasure);
+    const enum fc_err err = fc_erasure_read(check->home, &erasure);
     if (fc_erasure_is_overdue(&erasure, check->config->erase_within_seconds * 1000ULL,
                               check->now_ms))
         fc_conditions_add(check->out, FC_CONDITION_ERASURE_OVERDUE, "%s",
@@ -109,7 +114,7 @@ static enum fc_err check_erasure(const struct fc_condition_check *check)
         fc_conditions_add(check->out, FC_CONDITION_NO_ROOM_FOR_ERASURE,
                           "the database takes %.1f MB, and %.1f MB are free",
                           (double)used_bytes / 1e6, (double)free_bytes / 1e6);
-    return FC_OK;
+    return err;
 }
 
 static void add_waiting_feed(const struct fc_condition_check *check,
@@ -137,7 +142,7 @@ static int by_need_largest_first(const void *a, const void *b)
 enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *check)
 {
     struct fc_waiting_feeds feeds;
-    const enum fc_err err = fc_waiting_feeds_read(check->home, &feeds);
+    const enum fc_err err = fc_board_waiting_feeds(check->board, check->home, &feeds);
     if (feeds.count > 1)
         qsort(feeds.list, feeds.count, sizeof *feeds.list, by_need_largest_first);
     for (size_t i = 0; i < feeds.count; i++)

@@ -57,11 +57,15 @@ static void add_unattended(void *ctx, const struct fc_unattended_groups *groups)
 
 enum fc_err fc_conditions_check_groups(const struct fc_condition_check *check)
 {
-    /* The context needs a buffer for error messages, which nothing reads here. The NULL means that
-     * no cache of up-to-date groups is used. */
+    /* The context needs a buffer for error messages, which nothing reads here. No cache of
+     * up-to-date groups is used. */
     struct fc_error unused = {0};
-    const struct fc_group_context context = {check->replica, check->home, NULL,
-                                             check->now_ms,  unused.text, sizeof unused.text};
+    const struct fc_group_context context = {.replica = check->replica,
+                                             .home = check->home,
+                                             .board = check->board,
+                                             .now_ms = check->now_ms,
+                                             .text = unused.text,
+                                             .text_bytes = sizeof unused.text};
     return fc_unattended_groups_each(&context, add_unattended, check->out);
 }
 

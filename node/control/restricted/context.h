@@ -7,10 +7,13 @@
 #include "node/state/home/home.h"
 #include "store/core/replica/replica.h"
 
+struct fc_board;
+
 /* All pointers are borrowed. */
 struct fc_group_context {
     struct fc_replica *replica;
     const struct fc_home *home;           /* holds the reading keys; may be NULL */
+    struct fc_board *board;               /* NULL if the node is stopped */
     const struct fc_group_checks *checks; /* the cache of up-to-date groups; may be NULL */
     uint64_t now_ms;
     char *text; /* a buffer that receives the error message */

@@ -276,8 +276,8 @@ enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite)
     check->participant = owner->participant;
     bool has_feed = fc_replica_feed_kept(context->replica, &owner->participant, &feed) == FC_OK;
     check->version = has_feed ? feed.version : 0;
-    enum fc_err err =
-        fc_roster_fingerprint(context->replica, context->home, context->now_ms, &check->roster);
+    enum fc_err err = fc_roster_fingerprint(context->replica, context->home, context->board,
+                                            context->now_ms, &check->roster);
 
     /* Add up what the delta must hold in any case. */
     struct delta_usage usage = {

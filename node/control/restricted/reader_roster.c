@@ -4,7 +4,7 @@
 
 #include "node/control/restricted/audience.h"
 #include "node/formats/restricted/reading_key.h"
-#include "node/state/conditions/waiting_feeds.h"
+#include "node/state/conditions/board.h"
 #include "node/state/home/marks.h"
 #include "store/core/local/imposed_keys.h"
 #include "store/util/sorted.h"
@@ -95,7 +95,7 @@ static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
 }
 
 enum fc_err fc_roster_fingerprint(struct fc_replica *replica, const struct fc_home *home,
-                                  uint64_t now_ms, struct fc_hash *out)
+                                  struct fc_board *board, uint64_t now_ms, struct fc_hash *out)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
     struct fingerprint fingerprint = {
@@ -105,7 +105,7 @@ enum fc_err fc_roster_fingerprint(struct fc_replica *replica, const struct fc_ho
     /* Participants whose feeds wait for disk space cannot read (FC_READER_BEHIND), so they affect
      * the result too. */
     struct fc_waiting_feeds waiting;
-    enum fc_err err = fc_waiting_feeds_read(home, &waiting);
+    enum fc_err err = fc_board_waiting_feeds(board, home, &waiting);
     for (size_t i = 0; i < waiting.count; i++)
         fc_hasher_add(&fingerprint.hasher,
                       fc_span(waiting.list[i].participant.b, sizeof(struct fc_hash)));
@@ -134,7 +134,7 @@ static enum fc_err load_rows(struct fc_roster *roster)
 
     size_t count = fc_ledger_participant_count(ledger);
     struct fc_waiting_feeds waiting;
-    const enum fc_err err = fc_waiting_feeds_read(roster->home, &waiting);
+    const enum fc_err err = fc_board_waiting_feeds(roster->board, roster->home, &waiting);
     roster->rows = err == FC_OK ? calloc(count + 1, sizeof *roster->rows) : NULL;
     if (!roster->rows) {
         free(waiting.list);

@@ -12,6 +12,8 @@
 #include "node/state/home/home.h"
 #include "store/core/replica/replica.h"
 
+struct fc_board;
+
 /* Whether a participant can read a group's offers, or else why not. The numbers are part of the
  * response to the control request GROUP. */
 enum fc_reader_state {
@@ -38,14 +40,15 @@ FC_MUST_USE enum fc_err fc_roster_published_key(struct fc_replica *replica,
 
 /* A hash that changes whenever the result of fc_roster_find may have changed for anybody. */
 FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica,
-                                              const struct fc_home *home, uint64_t now_ms,
-                                              struct fc_hash *out);
+                                              const struct fc_home *home, struct fc_board *board,
+                                              uint64_t now_ms, struct fc_hash *out);
 
-/* A cache that reads each participant's key at most once. Set the first three members and zero the
+/* A cache that reads each participant's key at most once. Set the first four members and zero the
  * rest. It is valid until the replica changes. */
 struct fc_roster {
     struct fc_replica *replica;
     const struct fc_home *home; /* holds the provider's confirmations; may be NULL */
+    struct fc_board *board;     /* NULL if the node is stopped */
     uint64_t now_ms;
     struct fc_roster_row *rows;
     size_t count;

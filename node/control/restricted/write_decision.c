@@ -183,7 +183,10 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
     struct fc_group_rewrite rewrite = {
         .request = request,
         .out = out,
-        .roster = {.replica = context->replica, .home = context->home, .now_ms = context->now_ms},
+        .roster = {.replica = context->replica,
+                   .home = context->home,
+                   .board = context->board,
+                   .now_ms = context->now_ms},
         .ops_max = ops_max_of(context->replica, participant),
     };
     *out = (struct fc_encrypted_batch){0};

@@ -109,14 +109,14 @@ enum fc_err fc_service_blocks(struct fc_call *call)
     return fc_page_end(&listing.page, err);
 }
 
-/* Counts the blocked entries of the participants whose feed keys are in `home`. Returns 0 on
- * failure. */
-uint64_t fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home)
+/* Counts the blocked entries of the participants whose feed keys are in `home`. */
+enum fc_err fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home,
+                               uint64_t *count)
 {
     struct listing listing = {.replica = replica};
-    if (!home || list_blocks(&listing, NULL, home) != FC_OK)
-        return 0;
-    return listing.blocked_entries;
+    const enum fc_err err = home ? list_blocks(&listing, NULL, home) : FC_OK;
+    *count = err == FC_OK ? listing.blocked_entries : 0;
+    return err;
 }
 
 struct covered_listing {

@@ -20,7 +20,7 @@ struct fc_call {
 
 /* A pointer to the call's fc_group_context, valid until the end of the block. */
 #define FC_CALL_GROUP_CONTEXT(call)                                                                \
-    (&(struct fc_group_context){(call)->replica, (call)->service->home,                            \
+    (&(struct fc_group_context){(call)->replica, (call)->service->home, (call)->service->board,    \
                                 (call)->service->group_checks, (call)->now_ms, (call)->text,       \
                                 sizeof(call)->text})
 

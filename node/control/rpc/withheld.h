@@ -22,7 +22,8 @@ char *fc_withheld_text(struct fc_replica *replica, const struct fc_hash *partici
                        struct fc_hash *record);
 
 struct fc_home;
-/* The number of blocked entries of participants whose feed keys are in `home`. */
-uint64_t fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home);
+/* Counts the blocked entries of participants whose feed keys are in `home`; 0 on failure. */
+enum fc_err fc_blocked_entries(struct fc_replica *replica, const struct fc_home *home,
+                               uint64_t *count);
 
 #endif

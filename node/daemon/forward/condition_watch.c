@@ -49,6 +49,17 @@ struct fc_condition_watch {
     uint64_t retry_us, retry_pause_us;
 };
 
+/* Tells the checks which conditions to keep if they fail. */
+static void post_last_counts(const struct fc_condition_watch *watch)
+{
+    for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
+        const struct fc_condition_record *record = &watch->history.records[i];
+        const bool is_active = record->since_ms > 0;
+        fc_board_set_last_count(watch->log->board, i,
+                                record->due_count > 0 ? record->due_count : is_active);
+    }
+}
+
 enum fc_err fc_condition_watch_create(const struct fc_home *home, const struct fc_log *log,
                                       struct fc_readers *readers, struct fc_snapshots *snapshots,
                                       struct fc_condition_watch **out)
@@ -64,6 +75,7 @@ enum fc_err fc_condition_watch_create(const struct fc_home *home, const struct f
     watch->next_us = watch->started_us + FIRST_CHECK_US;
     fc_condition_history_read(home, &watch->history);
     watch->saved = watch->history;
+    post_last_counts(watch);
     return fc_reader_open(readers, &watch->reader);
 }
 
@@ -103,7 +115,9 @@ static void log_changes(struct fc_condition_watch *watch, const struct fc_condit
 {
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
         const struct fc_condition_info *info = fc_condition_info(i);
-        const bool is_due = watch->history.records[i].due_count > 0 && conditions->of[i].count > 0;
+        /* A condition that the history keeps without a case is neither news nor resolved. */
+        const bool is_due = watch->history.records[i].due_count > 0 &&
+                            (conditions->of[i].count > 0 || watch->is_logged[i]);
         if (is_due && !watch->is_logged[i])
             fc_log_say(watch->log,
                        info->severity == FC_SEVERITY_INFO ? FC_LOG_INFO : FC_LOG_WARNING,
@@ -150,7 +164,7 @@ static enum fc_err build_notice(const struct fc_condition_watch *watch,
     fc_json_end(json);
     fc_json_array(json, "conditions");
     for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++)
-        if (watch->history.records[i].due_count > 0 && conditions->of[i].count > 0)
+        if (watch->history.records[i].due_count > 0)
             fc_condition_json(json, conditions, i);
     fc_json_end(json);
     fc_json_array(json, "resolved");
@@ -231,6 +245,15 @@ static void save_history(struct fc_condition_watch *watch)
         watch->saved = watch->history;
 }
 
+/* Adds the conditions that the history keeps although the check did not find them. A notice without
+ * them would read as an all-clear. */
+static void add_kept(const struct fc_condition_history *history, struct fc_conditions *conditions)
+{
+    for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++)
+        if (conditions->of[i].count == 0)
+            fc_conditions_add_count(conditions, i, history->records[i].due_count);
+}
+
 static void run_check(void *ctx)
 {
     struct fc_condition_watch *watch = ctx;
@@ -253,7 +276,9 @@ static void run_check(void *ctx)
             kept_before_ms = watch->started_ms;
         fc_condition_history_update(&watch->history, &conditions, fc_clock_wall_ms(),
                                     kept_before_ms);
+        post_last_counts(watch);
         log_changes(watch, &conditions);
+        add_kept(&watch->history, &conditions);
         notify_webhook(watch, &conditions);
         save_history(watch);
     }

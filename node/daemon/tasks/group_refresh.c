@@ -190,7 +190,8 @@ static enum fc_err refresh_providers(struct fc_group_keeper *keeper, uint64_t no
         if (!holds_reading_key(service, &check.participant))
             continue;
         if (fc_hash_is_zero(&check.roster))
-            err = fc_roster_fingerprint(service->replica, service->home, now_ms, &check.roster);
+            err = fc_roster_fingerprint(service->replica, service->home, service->board, now_ms,
+                                        &check.roster);
         if (err == FC_OK)
             err = refresh_provider(keeper, &check, now_ms, deltas);
     }

@@ -22,6 +22,15 @@ uint64_t fc_space_watch_reserve_bytes(uint64_t disk_bytes)
     return third < FC_DISK_RESERVE_BYTES_MAX ? third : FC_DISK_RESERVE_BYTES_MAX;
 }
 
+static void post_waiting_feeds(struct fc_space_watch *watch)
+{
+    const struct fc_space_state *space = fc_space_state(watch->service->core);
+    if (space->changes != watch->posted_changes &&
+        fc_board_post_waiting_feeds(watch->log->board, space->waiting, space->waiting_count) ==
+            FC_OK)
+        watch->posted_changes = space->changes;
+}
+
 void fc_space_watch_init(struct fc_space_watch *watch, const struct fc_service *service,
                          const struct fc_log *log)
 {
@@ -34,6 +43,7 @@ void fc_space_watch_init(struct fc_space_watch *watch, const struct fc_service *
     /* If the file is damaged, UINT64_MAX makes the next save replace it. The core rebuilds the list
      * from the peers' heads. */
     watch->saved_changes = err == FC_OK ? fc_space_state(service->core)->changes : UINT64_MAX;
+    post_waiting_feeds(watch);
 }
 
 void fc_space_watch_finish(struct fc_space_watch *watch)
@@ -117,6 +127,7 @@ static void log_change(const struct fc_space_watch *watch, const struct fc_space
 void fc_space_watch_save(struct fc_space_watch *watch, uint64_t now_us)
 {
     const struct fc_space_state *space = fc_space_state(watch->service->core);
+    post_waiting_feeds(watch);
     if (space->changes != watch->saved_changes && now_us >= watch->retry_us) {
         const enum fc_err err =
             fc_waiting_feeds_write(watch->service->home, space->waiting, space->waiting_count);

@@ -1,6 +1,7 @@
 /* A node keeps a reserve of disk space that other members' feeds must not use. A feed that does not
  * fit waits until there is space (net/session/disk_space.h). The core enforces that. This module
- * measures the free space for it, and saves its list of waiting feeds in a file. */
+ * measures the free space for it, posts its list of waiting feeds on the board, and saves that in
+ * a file. */
 #ifndef FC_NODE_DAEMON_TASKS_SPACE_WATCH_H
 #define FC_NODE_DAEMON_TASKS_SPACE_WATCH_H
 
@@ -18,10 +19,11 @@ uint64_t fc_space_watch_reserve_bytes(uint64_t disk_bytes);
 struct fc_space_watch {
     const struct fc_service *service;
     const struct fc_log *log;
-    uint64_t next_us;       /* when the next measurement is due */
-    uint64_t saved_changes; /* the list's change counter when the file was written */
-    uint64_t retry_us;      /* when to try again after a failed write */
-    size_t logged_count;    /* the number of waiting feeds at the last call */
+    uint64_t next_us;        /* when the next measurement is due */
+    uint64_t posted_changes; /* the list's change counter when it was posted */
+    uint64_t saved_changes;  /* and when the file was written */
+    uint64_t retry_us;       /* when to try again after a failed write */
+    size_t logged_count;     /* the number of waiting feeds at the last call */
     /* A cache of the feed keys in this home, by which the core tells this node's own feeds from
      * others'. */
     struct fc_key_set feed_keys;
@@ -37,8 +39,8 @@ void fc_space_watch_finish(struct fc_space_watch *watch);
  * when space is short. */
 void fc_space_watch_measure(struct fc_space_watch *watch, uint64_t now_us);
 
-/* Saves the list of waiting feeds if it has changed, and logs when waiting begins or ends. Call it
- * after each batch of events, before any restricted offer is encrypted. */
+/* Posts and saves the list of waiting feeds if it has changed, and logs when waiting begins or
+ * ends. Call it after each batch of events, before any restricted offer is encrypted. */
 void fc_space_watch_save(struct fc_space_watch *watch, uint64_t now_us);
 
 #endif

@@ -369,9 +369,11 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     fc_metric(&out, "fedcat_index_waiting_entries", "gauge",
               "Entries not yet merged into the index, which searches scan one by one.",
               fc_replica_index_waiting(replica));
+    uint64_t blocked = 0;
+    (void)fc_blocked_entries(replica, fc_http_home(call), &blocked);
     fc_metric(&out, "fedcat_blocked_entries", "gauge",
               "Entries of participants hosted on this node whose keys the governors have blocked.",
-              fc_blocked_entries(replica, fc_http_home(call)));
+              blocked);
     verdict_metrics(&out, &status.health.verdicts);
     network_metrics(&out, &status);
     key_metrics(&out, fc_http_home(call), replica);

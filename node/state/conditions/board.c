@@ -19,6 +19,9 @@ struct fc_board {
     pthread_mutex_t mutex; /* guards the rest */
     struct posting *postings;
     size_t count, cap;
+    uint64_t last_counts[FC_CONDITION_COUNT];
+    struct fc_waiting_feeds waiting;
+    enum fc_err waiting_err; /* why `waiting` is not known */
 };
 
 struct fc_board *fc_board_create(void)
@@ -42,6 +45,7 @@ void fc_board_destroy(struct fc_board *board)
     for (size_t i = 0; i < board->count; i++)
         posting_finish(&board->postings[i]);
     free(board->postings);
+    free(board->waiting.list);
     pthread_mutex_destroy(&board->mutex);
     free(board);
 }
@@ -113,4 +117,63 @@ void fc_board_read(struct fc_board *board, struct fc_conditions *conditions)
             fc_conditions_add(conditions, posting->condition, "%s", posting->detail);
     }
     pthread_mutex_unlock(&board->mutex);
+}
+
+void fc_board_set_last_count(struct fc_board *board, enum fc_condition condition, uint64_t count)
+{
+    if (!board)
+        return;
+    pthread_mutex_lock(&board->mutex);
+    board->last_counts[condition] = count;
+    pthread_mutex_unlock(&board->mutex);
+}
+
+uint64_t fc_board_last_count(struct fc_board *board, enum fc_condition condition)
+{
+    if (!board)
+        return 0;
+    pthread_mutex_lock(&board->mutex);
+    const uint64_t count = board->last_counts[condition];
+    pthread_mutex_unlock(&board->mutex);
+    return count;
+}
+
+static enum fc_err copy_feeds(const struct fc_waiting_feed *list, size_t count,
+                              struct fc_waiting_feeds *out)
+{
+    *out = (struct fc_waiting_feeds){0};
+    if (count == 0)
+        return FC_OK;
+    out->list = calloc(count, sizeof *list);
+    if (!out->list)
+        return FC_E_NOMEM;
+    memcpy(out->list, list, count * sizeof *list);
+    out->count = count;
+    return FC_OK;
+}
+
+enum fc_err fc_board_post_waiting_feeds(struct fc_board *board, const struct fc_waiting_feed *list,
+                                        size_t count)
+{
+    if (!board)
+        return FC_OK;
+    pthread_mutex_lock(&board->mutex);
+    free(board->waiting.list);
+    const enum fc_err err = copy_feeds(list, count, &board->waiting);
+    board->waiting_err = err;
+    pthread_mutex_unlock(&board->mutex);
+    return err;
+}
+
+enum fc_err fc_board_waiting_feeds(struct fc_board *board, const struct fc_home *home,
+                                   struct fc_waiting_feeds *out)
+{
+    if (!board)
+        return fc_waiting_feeds_read(home, out);
+    pthread_mutex_lock(&board->mutex);
+    enum fc_err err = copy_feeds(board->waiting.list, board->waiting.count, out);
+    if (err == FC_OK)
+        err = board->waiting_err;
+    pthread_mutex_unlock(&board->mutex);
+    return err;
 }

@@ -5,6 +5,7 @@
 #define FC_NODE_STATE_CONDITIONS_BOARD_H
 
 #include "node/state/conditions/conditions.h"
+#include "node/state/conditions/waiting_feeds.h"
 
 struct fc_board;
 struct fc_board *fc_board_create(void); /* NULL if out of memory */
@@ -25,5 +26,21 @@ void fc_board_withdraw(struct fc_board *board, enum fc_condition condition, cons
 
 /* Adds the current postings to `conditions`. */
 void fc_board_read(struct fc_board *board, struct fc_conditions *conditions);
+
+/* The number of cases that the condition had when it was last known. A check that fails reports
+ * that number. */
+void fc_board_set_last_count(struct fc_board *board, enum fc_condition condition, uint64_t count);
+uint64_t fc_board_last_count(struct fc_board *board, enum fc_condition condition);
+
+/* Replaces the feeds that wait for disk space with a copy of `list`, which is sorted by
+ * participant. If that fails, with FC_E_NOMEM, so does reading them until it succeeds. */
+FC_MUST_USE enum fc_err fc_board_post_waiting_feeds(struct fc_board *board,
+                                                    const struct fc_waiting_feed *list,
+                                                    size_t count);
+
+/* Like fc_waiting_feeds_read, which it calls only if the node is stopped and so `board` is NULL. On
+ * a full disk, the file of a running node is out of date. */
+FC_MUST_USE enum fc_err fc_board_waiting_feeds(struct fc_board *board, const struct fc_home *home,
+                                               struct fc_waiting_feeds *out);
 
 #endif

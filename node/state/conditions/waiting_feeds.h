@@ -1,7 +1,7 @@
-/* The list of feeds on which the node is behind for lack of disk space. The running node writes it
- * to HOME/waiting-feeds.json. Commands read it before they encrypt an offer: a member whose feed is
- * waiting may have replaced its reading key unnoticed, so nothing new may be encrypted for that
- * member. */
+/* The list of feeds on which the node is behind for lack of disk space. The running node keeps it
+ * on its board (board.h), and writes it to HOME/waiting-feeds.json for when it is stopped. It is
+ * read before an offer is encrypted: a member whose feed is waiting may have replaced its reading
+ * key unnoticed, so nothing new may be encrypted for that member. */
 #ifndef FC_NODE_STATE_CONDITIONS_WAITING_FEEDS_H
 #define FC_NODE_STATE_CONDITIONS_WAITING_FEEDS_H
 

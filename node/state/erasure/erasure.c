@@ -15,11 +15,12 @@
 enum { STATE_BYTES = 16 * 1024 };
 static const char state_file[] = "erasure.json";
 
-void fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure)
+enum fc_err fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure)
 {
     struct fc_json_value *value;
     *erasure = (struct fc_erasure){0};
-    if (fc_state_file_load(fc_home_path(home, state_file), STATE_BYTES, &value) == FC_OK) {
+    const enum fc_err err = fc_state_file_load(fc_home_path(home, state_file), STATE_BYTES, &value);
+    if (err == FC_OK) {
         const char *problem = fc_json_get_text(value, "problem");
         erasure->since_ms = fc_state_file_number(value, "since_ms");
         erasure->last_pass_ms = fc_state_file_number(value, "last_pass_ms");
@@ -28,6 +29,7 @@ void fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure)
         snprintf(erasure->problem, sizeof erasure->problem, "%s", problem ? problem : "");
     }
     fc_json_free(value);
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
 enum fc_err fc_erasure_write(const struct fc_home *home, const struct fc_erasure *erasure)

@@ -19,8 +19,8 @@ struct fc_erasure {
     char problem[600];
 };
 
-/* A missing or damaged file reads as all zero. */
-void fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure);
+/* A missing or damaged file reads as all zero. Returns an error unless it is intact or missing. */
+enum fc_err fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure);
 
 /* Returns the errors of fc_state_file_save. */
 FC_MUST_USE enum fc_err fc_erasure_write(const struct fc_home *home,

@@ -28,16 +28,18 @@ static void read_destinations(const struct fc_json_value *list, struct fc_pendin
     }
 }
 
-void fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out)
+enum fc_err fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out)
 {
     struct fc_json_value *value;
     memset(out, 0, sizeof *out);
-    if (fc_state_file_load(fc_home_path(home, summary_file), SUMMARY_BYTES, &value) == FC_OK &&
-        fc_json_get_uint(value, "decisions", &out->decisions) == FC_OK &&
+    const enum fc_err err =
+        fc_state_file_load(fc_home_path(home, summary_file), SUMMARY_BYTES, &value);
+    if (err == FC_OK && fc_json_get_uint(value, "decisions", &out->decisions) == FC_OK &&
         fc_json_get_uint(value, "oldest_ms", &out->oldest_ms) == FC_OK)
         read_destinations(fc_json_get(value, "destinations"), out);
     out->renewals = fc_state_file_number(value, "renewals");
     fc_json_free(value);
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
 enum fc_err fc_pending_summary_write(const struct fc_home *home,

@@ -25,8 +25,9 @@ struct fc_pending_summary {
     uint32_t destination_count;
 };
 
-/* Reads a missing or damaged file as an empty summary. */
-void fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out);
+/* Reads a missing or damaged file as an empty summary. Returns an error unless it is intact or
+ * missing. */
+enum fc_err fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out);
 FC_MUST_USE enum fc_err fc_pending_summary_write(const struct fc_home *home,
                                                  const struct fc_pending_summary *summary);
 

@@ -79,12 +79,13 @@ static const char *text_or_empty(const struct fc_json_value *value, const char *
     return found ? found : "";
 }
 
-bool fc_sparql_status_is_failing(const struct fc_home *home)
+enum fc_err fc_sparql_status_is_failing(const struct fc_home *home, bool *is_failing)
 {
-    struct fc_json_value *status = load_status(home);
-    const bool is_failing = status && text_or_empty(status, "error")[0];
+    struct fc_json_value *status;
+    const enum fc_err err = fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &status);
+    *is_failing = err == FC_OK && text_or_empty(status, "error")[0];
     fc_json_free(status);
-    return is_failing;
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
 void fc_sparql_status_print(const struct fc_home *home)

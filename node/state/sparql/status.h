@@ -35,8 +35,9 @@ FC_MUST_USE enum fc_err fc_sparql_status_save(const struct fc_home *home,
                                               const struct fc_sparql_status *status);
 void fc_sparql_status_remove(const struct fc_home *home);
 
-/* Whether the last attempt to update the triple store failed. */
-bool fc_sparql_status_is_failing(const struct fc_home *home);
+/* Whether the last attempt to update the triple store failed. Returns an error if its file exists
+ * but cannot be read. */
+FC_MUST_USE enum fc_err fc_sparql_status_is_failing(const struct fc_home *home, bool *is_failing);
 
 /* These three report the saved status: as lines of `fedcat status`, as the member "sparql" of an
  * open object, and as metrics. They write nothing if there is no file. */

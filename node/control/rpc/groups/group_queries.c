@@ -330,8 +330,10 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
                                const struct fc_restricted_group *group, bool is_built_in)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
-    struct fc_roster roster = {
-        .replica = call->replica, .home = call->service->home, .now_ms = call->now_ms};
+    struct fc_roster roster = {.replica = call->replica,
+                               .home = call->service->home,
+                               .board = call->service->board,
+                               .now_ms = call->now_ms};
     struct fc_buf items = {0};
     uint32_t count = 0;
     enum fc_err err = FC_OK;

@@ -79,11 +79,13 @@ static enum fc_err check_provider(struct survey *survey, const struct fc_hash *p
 enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
                                       fc_unattended_visitor *visit, void *ctx)
 {
-    struct survey survey = {
-        .context = context,
-        .roster = {.replica = context->replica, .home = context->home, .now_ms = context->now_ms},
-        .visit = visit,
-        .ctx = ctx};
+    struct survey survey = {.context = context,
+                            .roster = {.replica = context->replica,
+                                       .home = context->home,
+                                       .board = context->board,
+                                       .now_ms = context->now_ms},
+                            .visit = visit,
+                            .ctx = ctx};
     /* Collect the providers, which are the participants whose feeds have an index of groups. */
     enum fc_err err = fc_group_indexes_each(context->replica, add_provider, &survey.providers);
     if (err == FC_OK && survey.providers.len > 0)
