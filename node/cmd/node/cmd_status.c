@@ -254,7 +254,9 @@ static void status_text(struct fc_cli *cli, struct fc_client *client,
         fc_status_revocation_print(bootstrap);
     printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
            fc_cli_plain(cli));
-    if (status->running && status->core.open > 0 && status->core.feeds_waiting == 0 &&
+    if (strcmp(word, "behind: future date") == 0) {
+        printf(": it has all else, but a peer holds a version that is dated ahead");
+    } else if (status->running && status->core.open > 0 && status->core.feeds_waiting == 0 &&
         status->health.membership == FC_MEMBERSHIP_MEMBER && !fc_show_refused(status)) {
         printf(" with %u of %u peers", status->core.in_sync_with, status->core.open);
         if (status->core.synced_ms) {

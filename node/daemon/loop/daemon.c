@@ -157,6 +157,7 @@ static bool turn(struct fc_daemon *d, struct ready ready)
     if (ready.signals)
         read_signals(d);
     d->service.expects_peers = fc_bootstrapper_expects_peers(&d->boot);
+    fc_daemon_watch_clock(d); /* before anything is stored or signed */
     if (fc_daemon_see_off(d) && (d->reread || d->next_config))
         fc_daemon_reread(d);
     if (ready.new_clients)

@@ -63,7 +63,6 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     enum fc_verb verb;
     struct fc_span arguments;
     bool parsed = fc_service_parse(request, &verb, &arguments) == FC_OK;
-    fc_daemon_watch_clock(d); /* the gate must know what peers have said just now */
     /* Backups and verifications run as background jobs. Such a request gets here only if too many
      * of them are running. */
     if (fc_background_job_is_for(request)) {

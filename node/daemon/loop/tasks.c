@@ -11,6 +11,7 @@
 #include "node/control/rpc/signing.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
+#include "node/state/home/cursor_tag.h"
 #include "store/core/replica/damage.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
@@ -63,7 +64,9 @@ static enum fc_changelog_load current_load(const struct fc_daemon *d, uint64_t n
 
 void fc_daemon_watch_clock(struct fc_daemon *d)
 {
-    (void)fc_timekeeping_run(&d->timekeeping, d->config);
+    /* A snapshot of the machine's memory shows as a jump. */
+    if (fc_timekeeping_run(&d->timekeeping, d->config) && fc_cursor_tag_draw(d->replica) != FC_OK)
+        fc_log_say(&d->log, FC_LOG_WARNING, "cannot draw a new tag for change cursors");
 }
 
 /* Updates the signing gate, and checks what the operator should be warned of. */

@@ -24,7 +24,7 @@ struct fc_timekeeping {
 void fc_timekeeping_init(struct fc_timekeeping *watch, struct fc_service *service,
                          const struct fc_log *log);
 
-/* Call in every turn of the loop, and before a request. Returns whether the clock has jumped. */
+/* Call in every turn of the loop. Returns whether the clock has jumped. */
 bool fc_timekeeping_run(struct fc_timekeeping *watch, const struct fc_config *config);
 
 #endif
