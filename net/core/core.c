@@ -42,7 +42,6 @@ static void on_session_closed(struct fc_core *core, struct fc_session *session, 
     fc_catchup_closed(core, session);
     fc_branch_check_closed(core, session);
     fc_want_closed(core, session);
-    fc_serve_closed(core, session);
     if (peer && peer->session == session) {
         fc_listed_ended(core, &session->key);
         core->peers_changed = true;

@@ -5,7 +5,6 @@
 
 #include "net/session/peer.h"
 #include "net/session/state_digest.h"
-#include "store/core/replica/bulk_reads.h"
 
 struct page {
     struct fc_buf rows;
@@ -158,28 +157,6 @@ struct filling {
     struct fc_buf head, items, frames, packed_items, packed_frames;
 };
 
-/* The receiver checks every content, so checking them here only protects this node: a peer
- * hangs up on a damaged one, and stays away for a minute. That is rare, so contents are checked
- * only after a link has ended while it may have carried unchecked ones. */
-enum { IN_FLIGHT_S = 60, CHECKING_S = 3600 };
-
-void fc_serve_closed(struct fc_core *core, const struct fc_session *session)
-{
-    if (core->now_us < session->unchecked_until_us)
-        core->check_contents_until_us = core->now_us + (uint64_t)CHECKING_S * FC_SECOND_US;
-}
-
-static enum fc_err read_stored(struct fc_core *core, struct fc_session *session,
-                               struct fc_served *served, struct filling *at, bool *through)
-{
-    served->checked = served->checked || core->now_us < core->check_contents_until_us;
-    if (!served->checked)
-        session->unchecked_until_us = core->now_us + (uint64_t)IN_FLIGHT_S * FC_SECOND_US;
-    return (served->checked ? fc_replica_read_packed : fc_replica_read_unchecked)(
-        core->config.replica, &served->participant, served->since, &served->at, FC_BLOCK_BYTES,
-        &at->items, &at->frames, through);
-}
-
 /* What is packed together is shorter than contents that are packed one by one, as they are kept. To
  * open and pack them again takes both sides longer than the line does, unless it is slow. */
 static enum fc_err read(struct fc_core *core, struct fc_session *session, struct fc_served *served,
@@ -188,7 +165,8 @@ static enum fc_err read(struct fc_core *core, struct fc_session *session, struct
     struct fc_codec *codec = fc_core_codec(core);
     enum fc_err err = codec ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && session->wide)
-        err = read_stored(core, session, served, at, through);
+        err = fc_replica_read_packed(core->config.replica, &served->participant, served->since,
+                                     &served->at, FC_BLOCK_BYTES, &at->items, &at->frames, through);
     else if (err == FC_OK)
         err = fc_replica_read_changes(core->config.replica, &served->participant, served->since,
                                       &served->at, FC_BLOCK_OPEN_BYTES, &at->items, &at->frames,

@@ -17,7 +17,6 @@ enum {
  * transfer is complete when the feed has not changed during a pass. */
 struct fc_served {
     bool used, first; /* the slot is in use; the next block is the first */
-    bool checked;     /* its contents are decompressed first, to leave out damaged ones */
     uint64_t id;      /* the peer's request id */
     struct fc_hash participant;
     fc_version since;       /* this pass sends the changes after this version */
@@ -45,11 +44,6 @@ void fc_serve_want(struct fc_core *core, struct fc_session *session,
 
 /* Sends a few blocks of the feeds being served, as their credit allows. */
 void fc_serve_run(struct fc_core *core);
-
-/* Call this when a session closes. Stored documents are normally sent without being checked. If the
- * peer was recently sent any, it may have hung up because one was damaged, so documents are checked
- * before sending for the next hour. */
-void fc_serve_closed(struct fc_core *core, const struct fc_session *session);
 
 /* serve_compare.c */
 void fc_serve_compare(struct fc_core *core, struct fc_session *session,

@@ -131,7 +131,6 @@ struct fc_core {
 
     bool tidy_due, serve_due;
     uint32_t serve_next;
-    uint64_t check_contents_until_us; /* net/exchange/serve.c */
     uint64_t tidy_at_us;
     uint64_t deadline_us;
     uint64_t synced_ms;

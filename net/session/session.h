@@ -123,7 +123,6 @@ struct fc_session {
     struct fc_served *served; /* FC_SERVED_MAX, made when first needed */
     uint32_t served_next;     /* whose turn it was when a step had sent enough */
     bool wide;                /* its line had taken all blocks when the peer last asked for more */
-    uint64_t unchecked_until_us; /* contents that were sent unchecked may be in flight until then */
 
     uint64_t ping_at_us, ping_sent_us, ping_nonce;
     uint32_t pings_lost;

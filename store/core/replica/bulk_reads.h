@@ -1,4 +1,4 @@
-/* Faster forms of three reads in replica.h, for callers that need less than those give. */
+/* Faster forms of two reads in replica.h, for callers that need less than those give. */
 #ifndef FC_STORE_CORE_REPLICA_BULK_READS_H
 #define FC_STORE_CORE_REPLICA_BULK_READS_H
 
@@ -23,14 +23,5 @@ FC_MUST_USE enum fc_err fc_replica_heads_each(struct fc_replica *replica, fc_hea
 FC_MUST_USE enum fc_err fc_replica_arrivals_of(
     struct fc_replica *replica, uint32_t types, uint64_t after,
     enum fc_err (*each)(void *ctx, const struct fc_arrival *arrival), void *ctx);
-
-/* Reads a block of a feed's entries like fc_replica_read_packed, with the same arguments. That
- * function checks each document in order to leave out damaged ones. This one skips that check,
- * unless some document is known to be damaged. */
-FC_MUST_USE enum fc_err fc_replica_read_unchecked(struct fc_replica *replica,
-                                                  const struct fc_hash *participant,
-                                                  fc_version since, struct fc_resume *at,
-                                                  size_t bytes_max, struct fc_buf *items,
-                                                  struct fc_buf *frames, bool *done);
 
 #endif

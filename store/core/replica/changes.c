@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "store/core/replica/bulk_reads.h"
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
@@ -14,6 +13,11 @@ struct packing {
     struct fc_replica *checker;
     const struct fc_hash *participant;
 };
+
+static struct fc_replica *checker_of(struct fc_replica *replica)
+{
+    return fc_damage_is_possible(replica) ? replica : NULL;
+}
 
 /* What a peer is given of one feed, and where that stands. */
 struct reader {
@@ -166,7 +170,7 @@ static bool changes_known(const struct fc_feed *feed, fc_version since)
                           since >= feed->deletes_from);
 }
 
-enum form { OPENED, CHECKED, UNCHECKED };
+enum form { OPENED, AS_KEPT };
 
 static enum fc_err read_changes(struct fc_replica *replica, const struct fc_hash *participant,
                                 fc_version since, struct fc_resume *at, size_t bytes_max,
@@ -191,11 +195,9 @@ static enum fc_err read_changes(struct fc_replica *replica, const struct fc_hash
         err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    /* Simulated replicas have no disks to damage them. */
-    bool checks = form == CHECKED || replica->damaged.len > 0 || (form == OPENED && !replica->shared);
     struct reader reader = {
         .txn = read.txn,
-        .packing = {form == OPENED ? codec : NULL, checks ? replica : NULL, participant},
+        .packing = {form == OPENED ? codec : NULL, checker_of(replica), participant},
         .feed = &row.feed,
         .since = since,
         .at = at,
@@ -218,14 +220,7 @@ enum fc_err fc_replica_read_packed(struct fc_replica *replica, const struct fc_h
                                    fc_version since, struct fc_resume *at, size_t bytes_max,
                                    struct fc_buf *items, struct fc_buf *frames, bool *done)
 {
-    return read_changes(replica, participant, since, at, bytes_max, CHECKED, items, frames, done);
-}
-
-enum fc_err fc_replica_read_unchecked(struct fc_replica *replica, const struct fc_hash *participant,
-                                      fc_version since, struct fc_resume *at, size_t bytes_max,
-                                      struct fc_buf *items, struct fc_buf *frames, bool *done)
-{
-    return read_changes(replica, participant, since, at, bytes_max, UNCHECKED, items, frames, done);
+    return read_changes(replica, participant, since, at, bytes_max, AS_KEPT, items, frames, done);
 }
 
 enum { COUNTED_MAX = 4096 }; /* a few words from a peer must not make for more work than this */
@@ -336,7 +331,7 @@ enum fc_err fc_replica_read_walk(struct fc_replica *replica, const struct fc_has
     struct fc_replica_read read;
     struct fc_subtree self, children[16];
     bool inner = false;
-    const struct packing as_kept = {NULL, replica->shared ? NULL : replica, participant};
+    const struct packing as_kept = {NULL, checker_of(replica), participant};
     uint32_t generation = row.feed.generation;
     err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)

@@ -4,94 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/core/ledger/rules.h"
-#include "store/core/record/part.h"
-
-struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
-                                    const struct fc_hash *key_hash)
-{
-    struct fc_local_key key = {.len = 65};
-    key.b[0] = 'T';
-    memcpy(key.b + 1, participant->b, 32);
-    memcpy(key.b + 33, key_hash->b, 32);
-    return key;
-}
-
-/* The governors' block or takedown that covers the entry, or NULL. */
-static const struct fc_held *governed_by(const struct fc_replica *replica,
-                                         const struct fc_hash *participant,
-                                         const struct fc_entry *entry)
-{
-    const struct fc_held *block =
-        fc_ledger_block(replica->ledger, participant, entry->key, &entry->key_hash);
-    return block ? block
-                 : fc_ledger_takedown(replica->ledger, participant, &entry->key_hash,
-                                      &entry->commitment);
-}
-
-/* This node's takedown of the entry or, for a part, of its main entry. FC_E_MISSING. */
-static enum fc_err local_reason(struct fc_txn *txn, const struct fc_hash *participant,
-                                const struct fc_entry *entry, struct fc_span *reason)
-{
-    struct fc_local_key key = fc_takedown_key(participant, &entry->key_hash);
-    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), reason);
-    if (err != FC_E_MISSING || !fc_part_is(entry->key))
-        return err;
-    struct fc_hash whole = fc_rule_subject(entry->key, &entry->key_hash);
-    key = fc_takedown_key(participant, &whole);
-    return fc_kv_get(txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), reason);
-}
-
-enum fc_err fc_replica_withheld(struct fc_replica *replica, struct fc_txn *txn,
-                                const struct fc_hash *participant, const struct fc_entry *entry,
-                                bool *withheld)
-{
-    *withheld = governed_by(replica, participant, entry) != NULL;
-    if (*withheld || replica->takedowns_local == 0)
-        return FC_OK;
-    struct fc_span reason;
-    enum fc_err err = local_reason(txn, participant, entry, &reason);
-    *withheld = err == FC_OK;
-    return err == FC_E_MISSING ? FC_OK : err;
-}
-
-bool fc_replica_withholds(const struct fc_replica *replica)
-{
-    size_t count = fc_ledger_record_count(replica->ledger);
-    for (size_t i = 0; i < count; i++)
-        if (fc_ledger_record_at(replica->ledger, i)->record.type == FC_RECORD_TAKEDOWN)
-            return true;
-    return replica->takedowns_local > 0;
-}
-
-enum fc_err fc_replica_takedown_reason(struct fc_replica *replica,
-                                       const struct fc_hash *participant,
-                                       const struct fc_entry *entry, struct fc_buf *reason,
-                                       struct fc_hash *record)
-{
-    const struct fc_held *held = governed_by(replica, participant, entry);
-    if (held) {
-        struct fc_rule rule;
-        fc_rule_read(held->takedown.reason, &rule);
-        *record = held->record.hash;
-        fc_buf_append(reason, rule.reason.data, rule.reason.len);
-        return fc_buf_check(reason);
-    }
-    struct fc_replica_read read;
-    struct fc_span value;
-    *record = (struct fc_hash){{0}};
-    enum fc_err err = fc_replica_read_begin(replica, &read);
-    if (err != FC_OK)
-        return err;
-    err = local_reason(read.txn, participant, entry, &value);
-    if (err == FC_OK) {
-        fc_buf_append(reason, value.data, value.len);
-        err = fc_buf_check(reason);
-    }
-    fc_replica_read_end(&read);
-    return err;
-}
-
 /* -- those that came along ----------------------------------------------------------------------
  */
 
@@ -126,62 +38,6 @@ const struct fc_content *fc_contents_find(const struct fc_content *const *sorted
     const struct fc_content *const *found =
         bsearch(&wanted, sorted, count, sizeof *sorted, compare_contents);
     return found ? *found : NULL;
-}
-
-/* -- checking and packing ---------------------------------------------------------------------- */
-
-enum fc_err fc_content_plain(struct fc_codec *codec, const struct fc_content *content,
-                             uint64_t size, struct fc_buf *hold, struct fc_span *plain)
-{
-    enum fc_err err = FC_OK;
-    *plain = content->bytes;
-    if (size > FC_CONTENT_BYTES_MAX || content->bytes.len > FC_ITEM_FRAME_BYTES_MAX)
-        return FC_E_SIGNATURE;
-    if (content->compressed) {
-        fc_buf_clear(hold);
-        err = fc_content_unpack(codec, content->bytes, (size_t)size, hold);
-        *plain = fc_buf_span(hold);
-    }
-    if (err == FC_E_FORMAT || err == FC_E_BOUND || (err == FC_OK && plain->len != size))
-        err = FC_E_SIGNATURE;
-    return err;
-}
-
-enum fc_err fc_replica_content_commit(struct fc_replica *replica, const struct fc_content *content,
-                                      uint64_t size, struct fc_hash *commitment)
-{
-    struct fc_span plain;
-    struct fc_codec *codec;
-    enum fc_err err = fc_replica_codec(replica, &codec);
-    if (err == FC_OK)
-        err = fc_content_plain(codec, content, size, &replica->plain, &plain);
-    if (err == FC_OK)
-        *commitment = fc_commitment(content->salt, plain);
-    return err;
-}
-
-enum fc_err fc_replica_content_check(struct fc_replica *replica, const struct fc_content *content,
-                                     uint64_t size, const struct fc_hash *commitment,
-                                     struct fc_span *frame)
-{
-    struct fc_hash actual;
-    struct fc_codec *codec;
-    struct fc_shared *memo = replica->shared;
-    bool known = memo && fc_content_memo_knows(memo, content, size, commitment);
-    enum fc_err err = known ? FC_OK : fc_replica_content_commit(replica, content, size, &actual);
-    if (err == FC_OK && !known && !fc_hash_eq(&actual, commitment))
-        err = FC_E_SIGNATURE;
-    if (err == FC_OK && memo && !known)
-        fc_content_memo_note(memo, content, size, commitment);
-    *frame = content->bytes;
-    if (err != FC_OK || content->compressed)
-        return err;
-    fc_buf_clear(&replica->frame);
-    err = fc_replica_codec(replica, &codec);
-    if (err == FC_OK)
-        err = fc_content_pack(codec, content->bytes, &replica->frame);
-    *frame = fc_buf_span(&replica->frame);
-    return err;
 }
 
 /* -- reading ----------------------------------------------------------------------------------- */
@@ -247,7 +103,7 @@ enum fc_err fc_replica_content_frame(struct fc_replica *replica, const struct fc
     if (err != FC_OK)
         return err;
     err = frame_of(replica, read.txn, participant, key_hash, &entry, &frame);
-    if (err == FC_OK && replica->damaged.len > 0 && fc_damage_is_in_frame(replica, &entry, frame)) {
+    if (err == FC_OK && fc_damage_is_possible(replica) && fc_damage_is_in_frame(replica, &entry, frame)) {
         fc_damage_report(replica, &(struct fc_entry_id){*participant, *key_hash});
         err = FC_E_MISSING;
     }

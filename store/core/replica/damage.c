@@ -22,6 +22,11 @@ void fc_damage_report(const struct fc_replica *replica, const struct fc_entry_id
         replica->damage_listener.report(replica->damage_listener.ctx, document);
 }
 
+bool fc_damage_is_possible(const struct fc_replica *replica)
+{
+    return !replica->shared;
+}
+
 bool fc_damage_is_in_frame(struct fc_replica *replica, const struct fc_entry *entry,
                            struct fc_span frame)
 {
@@ -98,20 +103,22 @@ enum fc_err fc_damaged_documents_add(struct fc_replica *replica, const struct fc
 
 size_t fc_damaged_documents_review(struct fc_replica *replica)
 {
-    enum { READ_MAX = 8 }; /* others are read in turn, in case a sync or a repair has healed them */
+    /* The others are read in turn, in case a sync or a repair has healed them. */
+    enum { READ_PER_REVIEW = 8 };
     const size_t count = fc_damaged_documents_count(replica);
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
         struct listed_document item = *item_at(replica, i);
         struct fc_entry entry;
-        const bool is_read = item.is_replaced || (i + replica->damaged_reviews) % count < READ_MAX;
+        const bool is_read =
+            item.is_replaced || (i + replica->damaged_reviews) % count < READ_PER_REVIEW;
         if (!find_entry(replica, &item.id, is_read, &entry) ||
             !fc_hash_eq(&entry.commitment, &item.commitment))
             continue;
         item.is_replaced = false;
         *item_at(replica, kept++) = item;
     }
-    replica->damaged_reviews += READ_MAX;
+    replica->damaged_reviews += READ_PER_REVIEW;
     replica->damaged.len = kept * sizeof(struct listed_document);
     return count - kept;
 }

@@ -346,12 +346,13 @@ static bool sends_content(struct fc_session *session)
     return block.block.frames.len > 0;
 }
 
-static void a_damaged_content_is_left_out_once_a_peer_has_hung_up(void **state)
+static void a_damaged_content_is_left_out(void **state)
 {
     struct fc_session *session = *state;
     struct fc_replica *replica = all.node.store.replica;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str("urn:1"));
     fc_test_publish_one(&all.node.store, &all.self, "urn:1", "{}");
+    assert_true(sends_content(session));
     const struct fc_entry_key key =
         fc_entry_key(fc_test_feed(&all.node.store, &all.self.id).generation, &key_hash);
     assert_int_equal(fc_replica_begin(replica), FC_OK);
@@ -359,11 +360,7 @@ static void a_damaged_content_is_left_out_once_a_peer_has_hung_up(void **state)
         fc_kv_put(replica->txn, FC_TABLE_CONTENT, fc_span(key.b, sizeof key.b), fc_span_str("?")),
         FC_OK);
     assert_int_equal(fc_replica_commit(replica), FC_OK);
-    assert_true(sends_content(session));
-    assert_int_equal(core_node_step(&all.node, (struct fc_event){.kind = FC_EVENT_LINK_DOWN,
-                                                                 .link = session->link}),
-                     FC_OK);
-    assert_false(sends_content(core_peers_open(&all, 1)));
+    assert_false(sends_content(session));
 }
 
 static void credit_is_bounded_and_none_ends_it(void **state)
@@ -460,7 +457,7 @@ int main(void)
         TEST(feeds_take_turns_when_a_step_has_room_for_few),
         TEST(a_line_that_takes_all_gets_contents_as_kept),
         TEST(small_feeds_go_as_they_are_kept_once_the_line_has_taken_some),
-        TEST(a_damaged_content_is_left_out_once_a_peer_has_hung_up),
+        TEST(a_damaged_content_is_left_out),
         TEST(credit_is_bounded_and_none_ends_it),
         TEST(a_walk_gets_nodes_or_entries),
         TEST(what_is_not_here_is_left_out),

@@ -1,0 +1,91 @@
+/* Whether a block or a takedown withholds an entry's document, and why. */
+#include <string.h>
+
+#include "store/core/ledger/rules.h"
+#include "store/core/record/part.h"
+#include "store/core/replica/priv.h"
+
+struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
+                                    const struct fc_hash *key_hash)
+{
+    struct fc_local_key key = {.len = 65};
+    key.b[0] = 'T';
+    memcpy(key.b + 1, participant->b, 32);
+    memcpy(key.b + 33, key_hash->b, 32);
+    return key;
+}
+
+/* The governors' block or takedown that covers the entry, or NULL. */
+static const struct fc_held *governed_by(const struct fc_replica *replica,
+                                         const struct fc_hash *participant,
+                                         const struct fc_entry *entry)
+{
+    const struct fc_held *block =
+        fc_ledger_block(replica->ledger, participant, entry->key, &entry->key_hash);
+    return block ? block
+                 : fc_ledger_takedown(replica->ledger, participant, &entry->key_hash,
+                                      &entry->commitment);
+}
+
+/* This node's takedown of the entry or, for a part, of its main entry. FC_E_MISSING. */
+static enum fc_err local_reason(struct fc_txn *txn, const struct fc_hash *participant,
+                                const struct fc_entry *entry, struct fc_span *reason)
+{
+    struct fc_local_key key = fc_takedown_key(participant, &entry->key_hash);
+    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), reason);
+    if (err != FC_E_MISSING || !fc_part_is(entry->key))
+        return err;
+    struct fc_hash whole = fc_rule_subject(entry->key, &entry->key_hash);
+    key = fc_takedown_key(participant, &whole);
+    return fc_kv_get(txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), reason);
+}
+
+enum fc_err fc_replica_withheld(struct fc_replica *replica, struct fc_txn *txn,
+                                const struct fc_hash *participant, const struct fc_entry *entry,
+                                bool *withheld)
+{
+    *withheld = governed_by(replica, participant, entry) != NULL;
+    if (*withheld || replica->takedowns_local == 0)
+        return FC_OK;
+    struct fc_span reason;
+    enum fc_err err = local_reason(txn, participant, entry, &reason);
+    *withheld = err == FC_OK;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+bool fc_replica_withholds(const struct fc_replica *replica)
+{
+    size_t count = fc_ledger_record_count(replica->ledger);
+    for (size_t i = 0; i < count; i++)
+        if (fc_ledger_record_at(replica->ledger, i)->record.type == FC_RECORD_TAKEDOWN)
+            return true;
+    return replica->takedowns_local > 0;
+}
+
+enum fc_err fc_replica_takedown_reason(struct fc_replica *replica,
+                                       const struct fc_hash *participant,
+                                       const struct fc_entry *entry, struct fc_buf *reason,
+                                       struct fc_hash *record)
+{
+    const struct fc_held *held = governed_by(replica, participant, entry);
+    if (held) {
+        struct fc_rule rule;
+        fc_rule_read(held->takedown.reason, &rule);
+        *record = held->record.hash;
+        fc_buf_append(reason, rule.reason.data, rule.reason.len);
+        return fc_buf_check(reason);
+    }
+    struct fc_replica_read read;
+    struct fc_span value;
+    *record = (struct fc_hash){{0}};
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
+    err = local_reason(read.txn, participant, entry, &value);
+    if (err == FC_OK) {
+        fc_buf_append(reason, value.data, value.len);
+        err = fc_buf_check(reason);
+    }
+    fc_replica_read_end(&read);
+    return err;
+}
