@@ -92,7 +92,9 @@ void fc_core_clock_votes(struct fc_core *core, uint64_t checkpoint_ms, uint64_t 
          * that was rolled back with them. */
         if (session->clock.is_known)
             count_message(&ballot, session, &node);
-        else if (!session->clock.is_supported && fc_cursor_has_all_that_fits(core, session))
+        else if (session->clock.is_supported)
+            out->awaited++;
+        else if (fc_cursor_has_all_that_fits(core, session))
             count_signatures(&ballot, core->config.replica, &node);
     }
 

@@ -11,6 +11,7 @@ struct fc_session;
 /* Each operator has one vote, and agrees if any of its nodes does. */
 struct fc_clock_votes {
     uint32_t agreeing, disagreeing; /* other operators */
+    uint32_t awaited;               /* peers whose CLOCK has yet to arrive */
     /* The nodes of this node's own operator. They may share its source of time. */
     uint32_t own_agreeing, own_disagreeing;
     uint64_t others_ms; /* the time of a peer that disagrees */

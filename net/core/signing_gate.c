@@ -63,8 +63,13 @@ static bool do_peers_confirm_time(const struct fc_gate_evidence *evidence,
                                   const struct other_nodes *others, uint64_t now_us)
 {
     const struct fc_clock_votes *votes = &evidence->votes;
+    /* The first answer may come from a machine whose clock is wrong in the same way. Unless the
+     * outcome is clear, more peers get some time to be heard. */
+    if (votes->agreeing > votes->disagreeing + votes->awaited)
+        return true;
     if (votes->agreeing + votes->disagreeing > 0)
-        return votes->agreeing >= votes->disagreeing;
+        return votes->agreeing >= votes->disagreeing && peers->count > 0 &&
+               now_us >= peers->first_us + FC_GATE_ONE_PEER_US;
     if (evidence->signed_times.view != FC_CLOCK_GOOD || votes->signed_later > 0)
         return false;
     /* Other operators get some time to be heard first. */
@@ -106,7 +111,8 @@ static void weigh_evidence(struct fc_gate *gate, struct fc_core *core, uint64_t 
     evidence->has_peer = core->caught_up.count > 0;
     evidence->is_caught_up =
         evidence->is_caught_up || has_caught_up(&core->caught_up, &others, now_us);
-    if (!evidence->is_time_confirmed) {
+    /* A confirmation outlasts the peer that gave it, but not the objections of later ones. */
+    if (!evidence->is_time_confirmed || evidence->votes.disagreeing > 0) {
         fc_core_clock(core, gate->config.checkpoint_ms, now_us, wall_ms, &evidence->signed_times);
         evidence->is_time_confirmed =
             do_peers_confirm_time(evidence, &core->caught_up, &others, now_us);

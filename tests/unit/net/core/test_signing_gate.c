@@ -1,0 +1,369 @@
+/* The signing gate of one node, among simulated peers. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "net/core/clock_skew.h"
+#include "net/core/signing_gate.h"
+#include "sim/world/priv.h"
+#include "tests/support/inside.h"
+#include "tests/support/world.h"
+
+enum { PARIS, BERLIN, OSLO, ROME };
+static const uint64_t second_us = 1000000, minute_us = 60000000, hour_us = 3600000000;
+static const int64_t hour_ms = 3600000, day_ms = 86400000;
+
+static struct {
+    struct fc_world *world;
+    struct fc_gate gate; /* of paris */
+    bool are_peers_released;
+    unsigned clock_messages;
+} all;
+
+/* Release 0.5 speaks versions 1 and 2 of the protocol. */
+static bool watch_message(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
+{
+    struct fc_wire wire;
+    (void)ctx, (void)from, (void)to;
+    if (fc_wire_decode(fc_buf_span(message), &wire) != FC_OK)
+        return true;
+    all.clock_messages += wire.kind == FC_WIRE_CLOCK;
+    if (wire.kind == FC_WIRE_HELLO && all.are_peers_released) {
+        wire.hello.version_max = 2;
+        fc_test_replace(message, &wire);
+    }
+    return true;
+}
+
+static uint64_t wall_ms(void)
+{
+    return fc_world_wall_ms(all.world, all.world->nodes[PARIS]);
+}
+
+static uint64_t true_ms(void)
+{
+    return FC_WORLD_EPOCH_MS + (fc_world_now_us(all.world) / 1000);
+}
+
+static void run(uint64_t for_us)
+{
+    const uint64_t step_us = for_us > minute_us ? second_us : second_us / 10;
+    for (uint64_t spent_us = 0; spent_us < for_us; spent_us += step_us) {
+        fc_gate_update(&all.gate, fc_world_core(all.world, PARIS), fc_world_now_us(all.world),
+                       wall_ms());
+        fc_world_run(all.world, step_us);
+    }
+}
+
+static struct fc_gate_verdict check(enum fc_gate_work work)
+{
+    return fc_gate_check(&all.gate, work, fc_world_now_us(all.world), wall_ms());
+}
+
+static enum fc_gate_state gate_state(void)
+{
+    return check(FC_GATE_UNATTENDED).state;
+}
+
+static void found(uint32_t count)
+{
+    static const char *const names[] = {"paris", "berlin", "oslo", "rome"};
+    const struct fc_world_config config = {.seed = 1, .tamper = watch_message};
+    assert_int_equal(fc_world_create(&config, &all.world), FC_OK);
+    for (uint32_t i = 0; i < count; i++) {
+        const uint32_t bootstrap = i == PARIS ? FC_WORLD_NONE : PARIS;
+        fc_world_admit(all.world, fc_world_add(all.world, names[i], bootstrap, false), PARIS);
+    }
+    assert_true(fc_world_converge(all.world, 30 * second_us));
+}
+
+/* Restarts paris with its clock off by so much. */
+static void restart(int64_t skew_ms)
+{
+    const uint64_t last_run_ms = wall_ms();
+    fc_world_crash(all.world, PARIS);
+    fc_world_skew(all.world, PARIS, skew_ms);
+    fc_world_start(all.world, PARIS);
+    fc_gate_init(&all.gate, fc_world_core(all.world, PARIS), fc_world_now_us(all.world), wall_ms(),
+                 last_run_ms);
+    all.gate.config = (struct fc_gate_config){.alone_after_us = hour_us,
+                                              .expects_peers = fc_world_count(all.world) > 1};
+}
+
+static void open_among(uint32_t count)
+{
+    found(count);
+    restart(0);
+    run(10 * second_us);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+}
+
+static int destroy_world(void **state)
+{
+    (void)state;
+    fc_world_destroy(all.world);
+    all.world = NULL;
+    all.are_peers_released = false;
+    all.clock_messages = 0;
+    return 0;
+}
+
+static void without_a_peer_only_commands_sign(void **state)
+{
+    (void)state;
+    found(3);
+    fc_world_group(all.world, PARIS, 1);
+    restart(0);
+    run(second_us);
+    assert_false(check(FC_GATE_COMMAND).is_allowed);
+    run(20 * minute_us);
+    assert_int_equal(gate_state(), FC_GATE_UNCONFIRMED);
+    assert_true(check(FC_GATE_COMMAND).is_allowed);
+    assert_true(check(FC_GATE_TIMESTAMP).is_allowed);
+    assert_false(check(FC_GATE_LOCAL).is_allowed);
+
+    run(41 * minute_us);
+    assert_true(check(FC_GATE_LOCAL).is_allowed);
+    assert_false(check(FC_GATE_UNATTENDED).is_allowed);
+    all.gate.config.alone_after_us = UINT64_MAX;
+    assert_false(check(FC_GATE_LOCAL).is_allowed);
+
+    fc_world_heal(all.world);
+    run(10 * minute_us);
+    assert_true(check(FC_GATE_UNATTENDED).is_allowed);
+}
+
+static void one_peer_of_several_is_believed_after_30_seconds(void **state)
+{
+    (void)state;
+    found(3);
+    fc_world_crash(all.world, OSLO);
+    restart(0);
+    run(25 * second_us);
+    assert_true(all.gate.evidence.has_peer);
+    assert_int_equal(gate_state(), FC_GATE_UNCONFIRMED);
+    run(15 * second_us);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+}
+
+static void an_open_gate_stays_open_when_cut_off(void **state)
+{
+    (void)state;
+    open_among(2);
+    fc_world_crash(all.world, BERLIN);
+    run(2 * hour_us);
+    assert_true(check(FC_GATE_UNATTENDED).is_allowed);
+}
+
+static void a_jump_closes_the_gate_before_any_update(void **state)
+{
+    (void)state;
+    open_among(3);
+    fc_world_skew(all.world, PARIS, 8 * hour_ms);
+    for (int i = 0; i < 2; i++) {
+        assert_int_equal(gate_state(), FC_GATE_JUMPED);
+        assert_false(check(FC_GATE_LOCAL).is_allowed);
+        assert_false(check(FC_GATE_TIMESTAMP).is_allowed);
+        assert_true(check(FC_GATE_COMMAND).is_allowed);
+        assert_int_equal(check(FC_GATE_COMMAND).time_ms, true_ms());
+        run(20 * minute_us);
+    }
+    assert_int_equal(fc_gate_clock(&all.gate, wall_ms()).view, FC_CLOCK_AHEAD);
+
+    fc_world_skew(all.world, PARIS, -8 * hour_ms);
+    assert_int_equal(gate_state(), FC_GATE_JUMPED);
+    assert_int_equal(check(FC_GATE_COMMAND).time_ms, wall_ms());
+    fc_world_skew(all.world, PARIS, 0);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+}
+
+/* As when a virtual machine resumes: its monotonic clock stood still. */
+static void peers_confirm_a_jump_to_the_right_time(void **state)
+{
+    (void)state;
+    open_among(3);
+    for (uint32_t node = PARIS; node <= OSLO; node++)
+        fc_world_skew(all.world, node, day_ms);
+    assert_int_equal(gate_state(), FC_GATE_JUMPED);
+    run(15 * second_us);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+    assert_int_equal(check(FC_GATE_COMMAND).time_ms, wall_ms());
+
+    const unsigned sent = all.clock_messages;
+    run(5 * second_us);
+    assert_int_equal(all.clock_messages, sent); /* the exchange ends */
+}
+
+static void a_wrong_clock_at_the_start_keeps_the_gate_closed(void **state)
+{
+    (void)state;
+    found(3);
+    const int64_t errors_ms[] = {hour_ms, -hour_ms};
+    for (size_t i = 0; i < 2; i++) {
+        restart(errors_ms[i]);
+        run(20 * minute_us);
+        assert_false(check(FC_GATE_UNATTENDED).is_allowed);
+        assert_false(check(FC_GATE_TIMESTAMP).is_allowed);
+        assert_int_equal(fc_gate_clock(&all.gate, wall_ms()).view,
+                         i == 0 ? FC_CLOCK_AHEAD : FC_CLOCK_BEHIND);
+    }
+    fc_world_skew(all.world, PARIS, 0);
+    run(15 * second_us);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+}
+
+static void one_liar_cannot_keep_the_gate_closed(void **state)
+{
+    (void)state;
+    found(3);
+    fc_world_skew(all.world, OSLO, -day_ms);
+    restart(0);
+    run(40 * second_us);
+    assert_int_equal(all.gate.evidence.votes.disagreeing, 1);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+    assert_int_equal(fc_gate_clock(&all.gate, wall_ms()).view, FC_CLOCK_GOOD);
+}
+
+/* As with two virtual machines on one host. */
+static void one_peer_cannot_confirm_a_wrong_clock_against_two(void **state)
+{
+    (void)state;
+    open_among(4);
+    for (uint32_t wrong = BERLIN; wrong <= ROME; wrong++) {
+        fc_world_skew(all.world, wrong, hour_ms);
+        fc_world_skew(all.world, PARIS, hour_ms);
+        for (int round = 0; round < 2; round++) { /* after the jump, and after a start */
+            run(2 * minute_us);
+            assert_int_equal(all.gate.evidence.votes.agreeing, 1);
+            assert_false(check(FC_GATE_UNATTENDED).is_allowed);
+            restart(hour_ms);
+        }
+        fc_world_skew(all.world, wrong, 0);
+        restart(0);
+        run(minute_us);
+        assert_int_equal(gate_state(), FC_GATE_OPEN);
+    }
+}
+
+static void peers_cannot_close_an_open_gate(void **state)
+{
+    (void)state;
+    open_among(2);
+    fc_world_skew(all.world, BERLIN, -day_ms);
+    run(minute_us);
+    assert_int_equal(fc_gate_clock(&all.gate, wall_ms()).view, FC_CLOCK_AHEAD);
+    assert_true(check(FC_GATE_UNATTENDED).is_allowed);
+}
+
+static void the_owner_overrides_a_sole_peer_until_the_next_jump(void **state)
+{
+    (void)state;
+    found(2);
+    fc_world_skew(all.world, BERLIN, -day_ms);
+    restart(0);
+    run(20 * minute_us);
+    assert_int_equal(gate_state(), FC_GATE_UNCONFIRMED);
+    assert_true(check(FC_GATE_COMMAND).is_allowed);
+    fc_gate_confirm(&all.gate, fc_world_now_us(all.world));
+    run(minute_us);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+    fc_world_skew(all.world, PARIS, hour_ms);
+    run(minute_us);
+    assert_int_equal(gate_state(), FC_GATE_JUMPED);
+}
+
+static void a_lone_node_waits_only_after_a_jump_or_a_days_downtime(void **state)
+{
+    (void)state;
+    open_among(1);
+    restart(23 * hour_ms);
+    run(second_us / 10);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+    for (int64_t days = 3; days <= 6; days += 3) {
+        if (days == 3)
+            restart(days * day_ms);
+        else
+            fc_world_skew(all.world, PARIS, days * day_ms);
+        run(12 * minute_us);
+        assert_false(check(FC_GATE_UNATTENDED).is_allowed);
+        assert_true(check(FC_GATE_COMMAND).is_allowed);
+        run(2 * minute_us);
+        assert_int_equal(gate_state(), FC_GATE_OPEN);
+    }
+}
+
+static void released_peers_confirm_the_time_by_their_signatures(void **state)
+{
+    (void)state;
+    all.are_peers_released = true;
+    open_among(3);
+    for (uint32_t node = BERLIN; node <= OSLO; node++)
+        assert_int_equal(fc_world_checkpoint(all.world, node), FC_OK);
+    run(second_us);
+
+    restart(day_ms);
+    run(minute_us);
+    assert_int_equal(gate_state(), FC_GATE_CLOCK_AHEAD);
+    assert_false(check(FC_GATE_COMMAND).is_allowed);
+    /* They sign nothing more, so they may have been down for a day. */
+    run(14 * minute_us);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+    assert_int_equal(all.clock_messages, 0);
+}
+
+static void a_clone_closes_the_gate_for_an_hour(void **state)
+{
+    (void)state;
+    open_among(2);
+    fc_gate_note_clone(&all.gate, fc_world_now_us(all.world));
+    run(59 * minute_us);
+    assert_int_equal(gate_state(), FC_GATE_CLONED);
+    assert_false(check(FC_GATE_LOCAL).is_allowed);
+    assert_true(check(FC_GATE_COMMAND).is_allowed);
+    run(2 * minute_us);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+}
+
+static void a_future_head_closes_only_its_own_feed(void **state)
+{
+    (void)state;
+    open_among(2);
+    const struct fc_world_op op = {.key = "urn:ahead", .content = "{}"};
+    const struct fc_hash paris = fc_world_participant(all.world, PARIS);
+    const struct fc_hash berlin = fc_world_participant(all.world, BERLIN);
+    fc_world_skew(all.world, BERLIN, day_ms);
+    assert_int_equal(fc_world_publish(all.world, BERLIN, BERLIN, &op, 1), FC_OK);
+    fc_world_skew(all.world, BERLIN, 0);
+    run(5 * second_us);
+    restart(0);
+    run(15 * second_us);
+    assert_int_equal(gate_state(), FC_GATE_OPEN);
+    assert_int_equal(fc_gate_check_feed(fc_world_core(all.world, PARIS), &berlin), FC_E_FUTURE);
+    assert_int_equal(fc_gate_check_feed(fc_world_core(all.world, PARIS), &paris), FC_OK);
+}
+
+#define TEST(name) cmocka_unit_test_teardown(name, destroy_world)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(without_a_peer_only_commands_sign),
+        TEST(one_peer_of_several_is_believed_after_30_seconds),
+        TEST(an_open_gate_stays_open_when_cut_off),
+        TEST(a_jump_closes_the_gate_before_any_update),
+        TEST(peers_confirm_a_jump_to_the_right_time),
+        TEST(a_wrong_clock_at_the_start_keeps_the_gate_closed),
+        TEST(one_liar_cannot_keep_the_gate_closed),
+        TEST(one_peer_cannot_confirm_a_wrong_clock_against_two),
+        TEST(peers_cannot_close_an_open_gate),
+        TEST(the_owner_overrides_a_sole_peer_until_the_next_jump),
+        TEST(a_lone_node_waits_only_after_a_jump_or_a_days_downtime),
+        TEST(released_peers_confirm_the_time_by_their_signatures),
+        TEST(a_clone_closes_the_gate_for_an_hour),
+        TEST(a_future_head_closes_only_its_own_feed),
+    };
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+}
