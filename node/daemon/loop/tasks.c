@@ -188,7 +188,7 @@ static enum fc_err watch_privacy(struct fc_daemon *d, uint64_t now_us)
 static enum fc_err run_periodic_signing(struct fc_daemon *d, uint64_t now_us)
 {
     (void)now_us;
-    return fc_upkeep_run(&d->upkeep);
+    return fc_upkeep_run(&d->upkeep, fc_clock_wall_ms());
 }
 
 static uint64_t purge_due_us(const struct fc_daemon *d)

@@ -350,9 +350,10 @@ static void count_changes(struct fc_upkeep *upkeep, uint64_t pause_ms, uint64_t 
     }
 }
 
-enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep)
+enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t wall_ms)
 {
-    const struct fc_gate_verdict verdict = fc_signing_check(upkeep->service, FC_GATE_LOCAL);
+    const struct fc_gate_verdict verdict =
+        fc_gate_check(&upkeep->service->gate, FC_GATE_LOCAL, fc_clock_mono_us(), wall_ms);
     const uint64_t now_ms = verdict.time_ms;
     const struct fc_ledger *ledger = fc_replica_ledger(upkeep->service->replica);
     const uint64_t pause_ms = SCAN_MS_PER_MEMBER * fc_ledger_participant_count(ledger);

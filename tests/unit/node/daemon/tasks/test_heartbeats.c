@@ -93,7 +93,7 @@ static void heartbeats_go_on_after_admissions(void **state)
 static bool scans(struct fc_test_home *home, struct fc_upkeep *upkeep)
 {
     home->now_ms += 1000;
-    assert_int_equal(fc_upkeep_run(upkeep, home->now_ms, true), FC_OK);
+    assert_int_equal(fc_upkeep_run(upkeep, home->now_ms), FC_OK);
     return upkeep->groups.checked_ms == home->now_ms;
 }
 
