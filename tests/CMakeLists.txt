@@ -83,8 +83,8 @@ file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
 set(unsanitized arrival_order bounded_work ces_pointers convert dsp dsp_large edc_crawl http_limits
     import_large ldes ldes_ring own_labels source_dataspace source_deletions source_events
     source_large strangers)
-if(FEDCAT_SANITIZE) # it preloads a library, which AddressSanitizer does not allow
-    list(FILTER scripts EXCLUDE REGEX "/test_clock\\.sh$")
+if(FEDCAT_SANITIZE) # these preload a library, which AddressSanitizer does not allow
+    list(FILTER scripts EXCLUDE REGEX "/test_(clock|clock_alone|clock_jump|future_head|snapshot)\\.sh$")
 endif()
 foreach(script ${scripts})
     get_filename_component(name ${script} NAME_WE)

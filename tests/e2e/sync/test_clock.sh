@@ -55,10 +55,12 @@ eventually 60 clock_is good
 publish after >/dev/null
 eventually 60 has one after
 
-# Alone it signs as its clock says.
+# Started alone, it signs on request as its clock says.
 stop one
 stop two
+stop three
 skew 31536000
+start three
 eventually 60 publish alone
 skew 0
 publish later >/dev/null
