@@ -49,7 +49,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.instance }} disagrees with its peers"
-          description: "It signs nothing while its clock is ahead. Set the clock, and signing resumes: fedcat status"
+          description: "It may have paused signing, or be deferring updates. Set the clock: fedcat clock"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatclock
       - alert: FedcatContentsMissing
         expr: fedcat_missing_contents > 0
@@ -338,3 +338,35 @@ groups:
           summary: "{{ $labels.instance }} has no recent backup"
           description: "Enable or check the timer: systemctl status fedcat-backup"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatbackupold
+      - alert: FedcatStoreDamaged
+        expr: fedcat_condition{name=~"store_damaged|store_repaired"} > 0
+        for: 1m
+        # The metric has the severity.
+        annotations:
+          summary: "The database of {{ $labels.instance }} is or was damaged: {{ $labels.name }}"
+          description: "Its disk or memory may be failing: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatstoredamaged
+      - alert: FedcatSigningPaused
+        expr: fedcat_condition{name="signing_paused"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} signs no heartbeats and starts no harvests"
+          description: "No peer has confirmed its clock, or that its feeds are up to date: fedcat clock"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatsigningpaused
+      - alert: FedcatNodeCloned
+        expr: fedcat_condition{name="node_cloned"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Another machine seems to run with the keys of {{ $labels.instance }}"
+          description: "Stop the copy before the two fork a feed: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnodecloned
+      - alert: FedcatNotReachable
+        expr: fedcat_condition{name="not_reachable"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Other nodes cannot connect to {{ $labels.instance }}"
+          description: "Check its announced address and the firewall: fedcat node"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnotreachable
