@@ -9,15 +9,9 @@
  * kept. If one is found to be damaged here, the entry goes without its content. */
 struct packing {
     struct fc_codec *codec; /* NULL: they go as they are kept */
-    /* If set, each is checked against its commitment first, and damage is reported there. */
-    struct fc_replica *checker;
+    struct fc_replica *replica; /* checks each first, because a peer hangs up on a damaged one */
     const struct fc_hash *participant;
 };
-
-static struct fc_replica *checker_of(struct fc_replica *replica)
-{
-    return fc_damage_is_possible(replica) ? replica : NULL;
-}
 
 /* What a peer is given of one feed, and where that stands. */
 struct reader {
@@ -38,8 +32,8 @@ static bool full(const struct reader *reader)
 static void append_frame(const struct packing *packing, struct fc_span frame,
                          const struct fc_entry *entry, struct fc_buf *frames)
 {
-    if (packing->checker && fc_damage_is_in_frame(packing->checker, entry, frame))
-        fc_damage_report(packing->checker,
+    if (fc_damage_is_in_frame(packing->replica, entry, frame))
+        fc_damage_report(packing->replica,
                          &(struct fc_entry_id){*packing->participant, entry->key_hash});
     else if (!packing->codec)
         fc_buf_append(frames, frame.data, frame.len);
@@ -197,7 +191,7 @@ static enum fc_err read_changes(struct fc_replica *replica, const struct fc_hash
         return err;
     struct reader reader = {
         .txn = read.txn,
-        .packing = {form == OPENED ? codec : NULL, checker_of(replica), participant},
+        .packing = {form == OPENED ? codec : NULL, replica, participant},
         .feed = &row.feed,
         .since = since,
         .at = at,
@@ -331,7 +325,7 @@ enum fc_err fc_replica_read_walk(struct fc_replica *replica, const struct fc_has
     struct fc_replica_read read;
     struct fc_subtree self, children[16];
     bool inner = false;
-    const struct packing as_kept = {NULL, checker_of(replica), participant};
+    const struct packing as_kept = {NULL, replica, participant};
     uint32_t generation = row.feed.generation;
     err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)

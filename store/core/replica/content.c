@@ -103,7 +103,7 @@ enum fc_err fc_replica_content_frame(struct fc_replica *replica, const struct fc
     if (err != FC_OK)
         return err;
     err = frame_of(replica, read.txn, participant, key_hash, &entry, &frame);
-    if (err == FC_OK && fc_damage_is_possible(replica) && fc_damage_is_in_frame(replica, &entry, frame)) {
+    if (err == FC_OK && fc_damage_is_in_frame(replica, &entry, frame)) {
         fc_damage_report(replica, &(struct fc_entry_id){*participant, *key_hash});
         err = FC_E_MISSING;
     }

@@ -22,19 +22,14 @@ void fc_damage_report(const struct fc_replica *replica, const struct fc_entry_id
         replica->damage_listener.report(replica->damage_listener.ctx, document);
 }
 
-bool fc_damage_is_possible(const struct fc_replica *replica)
-{
-    return !replica->shared;
-}
-
 bool fc_damage_is_in_frame(struct fc_replica *replica, const struct fc_entry *entry,
                            struct fc_span frame)
 {
     struct fc_content content = {.key_hash = entry->key_hash, .compressed = true, .bytes = frame};
-    struct fc_hash commitment;
+    struct fc_span same;
     memcpy(content.salt, entry->salt, sizeof content.salt);
-    const enum fc_err err = fc_replica_content_commit(replica, &content, entry->size, &commitment);
-    return err == FC_E_SIGNATURE || (err == FC_OK && !fc_hash_eq(&commitment, &entry->commitment));
+    return fc_replica_content_check(replica, &content, entry->size, &entry->commitment, &same) ==
+           FC_E_SIGNATURE;
 }
 
 size_t fc_damaged_documents_count(const struct fc_replica *replica)

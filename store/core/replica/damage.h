@@ -26,10 +26,6 @@ struct fc_damage_listener {
 void fc_damage_listen(struct fc_replica *replica, struct fc_damage_listener listener);
 void fc_damage_report(const struct fc_replica *replica, const struct fc_entry_id *document);
 
-/* Whether documents must be checked before they are served, because a peer hangs up on a damaged
- * one. Simulated replicas have no disks to damage them. */
-bool fc_damage_is_possible(const struct fc_replica *replica);
-
 /* Whether the stored document differs from the entry's size or commitment. Running out of memory is
  * not damage. */
 bool fc_damage_is_in_frame(struct fc_replica *replica, const struct fc_entry *entry,
