@@ -142,6 +142,7 @@ void fc_core_destroy(struct fc_core *core)
         core->sessions[i]->state = FC_SESSION_CLOSED; /* nothing is sent any more */
     fc_catchup_reset(core);
     fc_branch_check_destroy(core);
+    fc_buf_finish(&core->forks);
     for (uint32_t i = 0; i < core->session_count; i++)
         free_session(core->sessions[i]);
     for (uint32_t i = 0; i < core->peer_count; i++)

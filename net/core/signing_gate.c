@@ -2,6 +2,7 @@
 
 #include "net/core/clock_exchange.h"
 #include "net/core/clock_skew.h"
+#include "net/exchange/forks.h"
 #include "net/session/pending.h"
 
 static const uint64_t day_ms = 24ULL * 3600 * 1000;
@@ -258,6 +259,8 @@ static bool is_later_head(const struct fc_core *core, const struct fc_pending *h
 
 enum fc_err fc_gate_check_feed(const struct fc_core *core, const struct fc_hash *participant)
 {
+    if (fc_forks_has(core, participant))
+        return FC_E_CONTESTED;
     for (uint32_t i = 0; i < core->session_count; i++) {
         const struct fc_session *session = core->sessions[i];
         for (uint32_t j = 0; j < session->pending_count; j++) {

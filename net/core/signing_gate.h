@@ -99,7 +99,8 @@ struct fc_core_clock fc_gate_clock(const struct fc_gate *gate, uint64_t wall_ms)
 
 /* Whether a peer offers a head that is later than the stored one and verifies under the feed's
  * current key. The next head signed here would fork the feed. Returns FC_OK if there is none,
- * FC_E_AGAIN while it is being fetched, and FC_E_FUTURE if it waits for its date. */
+ * FC_E_AGAIN while it is being fetched, FC_E_FUTURE if it waits for its date, and FC_E_CONTESTED if
+ * the feed has forked already (net/exchange/forks.h). */
 FC_MUST_USE enum fc_err fc_gate_check_feed(const struct fc_core *core,
                                            const struct fc_hash *participant);
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "net/exchange/arrivals.h"
+#include "net/exchange/forks.h"
 #include "net/exchange/want.h"
 #include "net/session/declined.h"
 
@@ -97,6 +98,8 @@ static void settle(struct fc_core *core, const struct fc_pending_source *from,
     enum fc_err verdict = line->verdict;
     if (fc_core_store_failed(core, verdict))
         return;
+    if (verdict == FC_E_DENIED)
+        fc_forks_note(core, &line->record, &line->head, &line->key);
     if (verdict == FC_OK || verdict == FC_E_GAP)
         fc_pending_add(core, from, FC_WAIT_LOAD, line->index, &line->record, &line->head);
     else if (verdict == FC_E_FUTURE)

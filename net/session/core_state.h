@@ -99,6 +99,7 @@ struct fc_core {
         struct fc_key first;
         uint64_t first_us;
     } caught_up;
+    struct fc_buf forks;            /* net/exchange/forks.h */
     uint64_t inbound_links;         /* that came up */
     uint64_t replaced_links;        /* see struct fc_core_status */
     struct fc_branch_check *branch; /* net/core/branch_check.h; NULL: none is running */

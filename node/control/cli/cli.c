@@ -282,6 +282,8 @@ static const char *remedy(enum fc_err err)
                "until it has caught up; otherwise replace the key with fedcat recover";
     if (err == FC_E_PERMISSION)
         return "; the file must be owned by you and readable only by you: chmod 600";
+    if (err == FC_E_CORRUPT)
+        return "; run fedcat verify --repair, or if that fails, fedcat restore --force";
     if (err == FC_E_BOUND)
         return "; see limits.md in the documentation";
     return err == FC_E_LOCKED ? "; another fedcat process has locked it" : "";

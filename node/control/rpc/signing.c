@@ -10,12 +10,18 @@
 enum {
     COMMAND_WAIT_US = 15 * 1000 * 1000, /* the longest that a command waits */
     MINUTE_US = 60 * 1000 * 1000,
-    REPORT_FIELDS = 7,
+    REPORT_FIELDS = 8,
 };
 
 struct fc_gate_verdict fc_signing_check(const struct fc_service *service, enum fc_gate_work work)
 {
     return fc_gate_check(&service->gate, work, fc_clock_mono_us(), fc_clock_wall_ms());
+}
+
+uint64_t fc_signing_others_time_ms(const struct fc_service *service, uint64_t wall_ms)
+{
+    const struct fc_core_clock clock = fc_gate_clock(&service->gate, wall_ms);
+    return clock.view == FC_CLOCK_BEHIND && clock.others_ms > wall_ms ? clock.others_ms : wall_ms;
 }
 
 const char *fc_signing_state_name(enum fc_gate_state state)
@@ -81,10 +87,14 @@ const char *fc_signing_warning(const struct fc_service *service, char out[FC_SIG
     /* One peer's word is enough here, and a node without peers has nobody to conflict with. */
     const bool is_confirmed = (gate->evidence.has_peer && gate->evidence.is_time_confirmed) ||
                               !gate->config.expects_peers;
+    /* After a jump, the change was signed with the earlier time. */
+    const bool is_dated_ahead = state == FC_GATE_UNCONFIRMED &&
+                                fc_gate_clock(gate, fc_clock_wall_ms()).view == FC_CLOCK_AHEAD;
     out[0] = 0;
     if (state == FC_GATE_CLONED || (state != FC_GATE_OPEN && !is_confirmed))
-        (void)snprintf(out, FC_SIGNING_TEXT_BYTES, "signed, although %.280s",
-                       fc_signing_reason(service, reason));
+        (void)snprintf(out, FC_SIGNING_TEXT_BYTES, "signed, although %.200s%s",
+                       fc_signing_reason(service, reason),
+                       is_dated_ahead ? "; they will hold this feed back. See fedcat clock" : "");
     return out;
 }
 
@@ -114,12 +124,15 @@ static enum fc_err check_feed(const struct fc_core *core, const struct fc_hash *
                               char refusal[FC_SIGNING_TEXT_BYTES])
 {
     const enum fc_err err = fc_gate_check_feed(core, participant);
+    const char *rest = ", which the node must fetch first";
+    if (err == FC_E_FUTURE)
+        rest = " that is dated in the future; check this machine's clock. If it is correct, "
+               "replace the key with fedcat recover";
+    else if (err == FC_E_CONTESTED)
+        rest = " that conflicts with this node's; see what fedcat recover --dry-run lists";
     if (err != FC_OK)
         (void)snprintf(refusal, FC_SIGNING_TEXT_BYTES, "a peer has a newer version of this feed%s",
-                       err == FC_E_AGAIN
-                           ? ", which the node must fetch first"
-                           : " that is dated in the future; check this machine's clock. If it is "
-                             "correct, replace the key with fedcat recover");
+                       rest);
     return err;
 }
 
@@ -168,6 +181,7 @@ enum fc_err fc_service_signing(struct fc_call *call)
     fc_pack_uint(&call->body, votes->agreeing);
     fc_pack_uint(&call->body, votes->disagreeing);
     fc_pack_uint(&call->body, service->reachable);
+    fc_pack_uint(&call->body, fc_signing_others_time_ms(service, fc_clock_wall_ms()));
     fc_pack_str(&call->body, fc_span_str(fc_signing_reason(service, text)));
     fc_pack_str(&call->body, fc_span_str(fc_signing_warning(service, text)));
     return FC_OK;
@@ -188,6 +202,7 @@ void fc_signing_report_get(struct fc_unpack *in, struct fc_signing_report *out)
     out->agreeing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
     out->disagreeing = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
     out->reachable = (enum fc_reachable)fc_unpack_uint(in, FC_REACHABLE_NO_ADDRESS);
+    out->others_time_ms = fc_unpack_uint(in, UINT64_MAX);
     get_text(in, out->reason);
     get_text(in, out->warning);
 }

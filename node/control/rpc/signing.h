@@ -10,12 +10,16 @@ enum { FC_SIGNING_TEXT_BYTES = 320 };
 /* Reads both clocks, and asks the gate. A stopped node allows everything. */
 struct fc_gate_verdict fc_signing_check(const struct fc_service *service, enum fc_gate_work work);
 
+/* The time by which other nodes judge whether a head is dated in the future: `wall_ms`, unless
+ * peers say that this clock is behind. */
+uint64_t fc_signing_others_time_ms(const struct fc_service *service, uint64_t wall_ms);
+
 /* Says in ASCII why the gate is closed. The text is empty if it is open. Returns `out`. */
 const char *fc_signing_reason(const struct fc_service *service, char out[FC_SIGNING_TEXT_BYTES]);
 
 /* Decides whether a head of this feed may be signed now, and sets `*time_ms` to its time. On a
- * stopped node that is left as it is. Returns FC_E_AGAIN if the request may succeed shortly, and
- * FC_E_FUTURE if a clock must be set first; `refusal` then says why. */
+ * stopped node that is left as it is. Returns FC_E_AGAIN if the request may succeed shortly,
+ * FC_E_FUTURE if a clock must be set first, and FC_E_CONTESTED; `refusal` then says why. */
 FC_MUST_USE enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work work,
                                          const struct fc_hash *participant, uint64_t *time_ms,
                                          char refusal[FC_SIGNING_TEXT_BYTES]);
@@ -30,6 +34,7 @@ struct fc_signing_report {
     bool allows_local;              /* FC_GATE_LOCAL */
     uint32_t agreeing, disagreeing; /* operators, about the clock */
     enum fc_reachable reachable;
+    uint64_t others_time_ms; /* see fc_signing_others_time_ms */
     char reason[FC_SIGNING_TEXT_BYTES], warning[FC_SIGNING_TEXT_BYTES];
 };
 

@@ -1,6 +1,7 @@
 /* Status requests: the state of the node and of its peers. */
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/expiring_certificates.h"
+#include "node/control/rpc/signing.h"
 #include "node/control/rpc/status_snapshot.h"
 #include "node/os/listening_ports.h"
 #include "node/state/home/revocation.h"
@@ -130,8 +131,9 @@ static enum fc_err put_status(struct fc_call *call, const struct fc_snapshot *sn
     describe_certificates(service, call->now_ms, &status);
     enum fc_err err = describe_store(call->replica, &status);
     /* Look for feeds whose head is dated in the future only if the newest head is. */
-    if (err == FC_OK && fc_held_back_until(status.newest_ms, call->now_ms) != 0)
-        err = fc_held_back(call->replica, call->now_ms, &status.held_back);
+    const uint64_t others_ms = fc_signing_others_time_ms(service, call->now_ms);
+    if (err == FC_OK && fc_held_back_until(status.newest_ms, others_ms) != 0)
+        err = fc_held_back(call->replica, others_ms, &status.held_back);
     describe_network(fc_replica_ledger(call->replica), snapshot, &status);
     fc_message_put_status(&call->body, &status);
     return err;

@@ -34,8 +34,9 @@ static void say_standing(struct fc_call *call, const struct fc_hash *participant
     char text[FC_DATE_TEXT_BYTES + FC_EXPIRY_TEXT_BYTES];
     struct fc_participant owner;
     struct fc_feed feed;
+    const uint64_t others_ms = fc_signing_others_time_ms(call->service, call->now_ms);
     uint64_t held_ms = fc_replica_feed_kept(call->replica, participant, &feed) == FC_OK
-                           ? fc_held_back_until(feed.time_ms, call->now_ms)
+                           ? fc_held_back_until(feed.time_ms, others_ms)
                            : 0;
     if (held_ms > 0) {
         say_also(call,

@@ -1,6 +1,6 @@
 /* Conditions that show only in what peers do: nobody can reach this node, a clone takes its links
  * away, or a peer offers versions that are dated in the future. A dishonest peer can cause these,
- * so they only warn. */
+ * so they only warn. It cannot fake a fork of this node's feed, which is reported here too. */
 #ifndef FC_NODE_DAEMON_TASKS_PEER_REPORTS_H
 #define FC_NODE_DAEMON_TASKS_PEER_REPORTS_H
 
@@ -13,7 +13,7 @@ struct fc_peer_reports {        /* set the first two members, and zero the other
     uint64_t next_us;
     struct fc_reachability reachability;
     uint64_t replaced_links, counted_since_us; /* the core's count at that time */
-    struct fc_buf future_feeds;                /* a sorted set of participants */
+    struct fc_buf future_feeds, forked_feeds;  /* sorted sets of participants */
 };
 
 void fc_peer_reports_finish(struct fc_peer_reports *reports);

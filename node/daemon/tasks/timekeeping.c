@@ -142,7 +142,12 @@ static void report(struct fc_timekeeping *watch, uint64_t now_us, uint64_t wall_
     if (service->clock.view != before)
         log_clock_state(watch);
     report_pause(watch, now_us);
-    check_held_feeds(watch, now_us, wall_ms);
+    /* A clock that is behind makes every feed seem to be dated ahead, so peers get time to say so.
+     */
+    const bool has_settled = watch->state == FC_GATE_OPEN ||
+                             now_us >= service->gate.evidence.since_us + FC_GATE_START_US;
+    if (has_settled && service->clock.view != FC_CLOCK_BEHIND)
+        check_held_feeds(watch, now_us, wall_ms);
 }
 
 bool fc_timekeeping_run(struct fc_timekeeping *watch, const struct fc_config *config)

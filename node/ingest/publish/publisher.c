@@ -27,7 +27,11 @@ uint64_t fc_publisher_held_until(struct fc_publisher *publisher)
         fc_client_participant(publisher->client, &publisher->participant, &participant) != FC_OK) {
         return 0;
     }
-    return fc_held_back_until(participant.feed.time_ms, fc_clock_wall_ms());
+    struct fc_signing_report signing;
+    if (fc_client_signing(publisher->client, false, &signing) != FC_OK) {
+        signing.others_time_ms = fc_clock_wall_ms();
+    }
+    return fc_held_back_until(participant.feed.time_ms, signing.others_time_ms);
 }
 
 static enum fc_err warn_blocked(void *ctx, const struct fc_block *block)

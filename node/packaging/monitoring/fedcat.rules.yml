@@ -113,7 +113,7 @@ groups:
           description: "The false claimant must drop it: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnodeclaimed
       - alert: FedcatFeedContested
-        expr: fedcat_contested_feeds > min_over_time(fedcat_contested_feeds[1h])
+        expr: fedcat_contested_feeds > min_over_time(fedcat_contested_feeds[1h]) or fedcat_condition{name="feed_forked"} > 0
         labels: {severity: warning}
         annotations:
           summary: "A participant's key signed two versions with the same number"

@@ -17,6 +17,9 @@
     X(STORE_DAMAGED, "store_damaged", CRITICAL, 5, DETAILS_HERE, "FedcatStoreDamaged", \
       "The database is damaged, and the node has not been able to heal it.", \
       "Connect the node to a peer. If that does not help, run fedcat verify --repair.") \
+    X(FEED_FORKED, "feed_forked", CRITICAL, 5, DETAILS_HERE, "FedcatFeedContested", \
+      "Other nodes hold a conflicting copy of a feed of this node, so it cannot publish.", \
+      "See what fedcat recover --dry-run lists, and then replace the key.") \
     X(NO_ROOM_AT_ALL, "no_room_at_all", CRITICAL, 5, DETAILS_ABOVE, "FedcatNoRoom", \
       "So many feeds wait for disk space that the node also misses other feeds and the governors' decisions.", \
       "Free disk space or enlarge the disk.") \

@@ -72,3 +72,24 @@ said "revert  *$key/changed2"
 said "bring back  *$key/deleted2"
 eventually 60 has old deleted2
 lacks old added2
+
+# The peer is so far ahead that no two versions contradict each other.
+stop shop
+rm -r shop.snapshot
+take_snapshot shop
+start shop
+for number in 1 2 3; do publish shop "far$number"; done
+reaches shop old
+stop shop
+stop old
+roll_back shop
+start shop
+publish shop near
+start old
+eventually 60 has_condition shop feed_forked
+expect 5 publish shop overtaking
+said "recover --dry-run"
+fc shop recover "Operator of shop" >out 2>&1 </dev/null || fail "$(cat out)"
+said "discard  *$key/far3"
+reaches shop old
+eventually 60 lacks_condition shop feed_forked

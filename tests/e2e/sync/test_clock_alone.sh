@@ -42,9 +42,18 @@ said "signed, although no peer has confirmed"
 start peer
 eventually 60 status_has hub '.clock == "ahead"'
 fc hub clock --json | jq -e '.agreeing == 0 and .disagreeing == 1 and .signing != "open"' >/dev/null
+publish hub ahead
+said "they will hold this feed back"
 fc hub clock --confirm >out
 said "^signing  *runs"
 signing_is hub open
 set_clock peer 7200
 eventually 60 has peer manual
 eventually 60 status_has hub '.clock == "good"'
+
+# A clock that is behind is not mistaken for a feed that is dated ahead.
+set_clock hub 0
+eventually 60 status_has hub '.clock == "behind" and .feeds_held_back == 0'
+publish hub behind
+! grep -q "hold this feed back" out || fail "$(cat out)"
+eventually 60 has peer behind
