@@ -7,6 +7,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "net/session/core_state.h"
 #include "sim/world/priv.h"
 #include "store/util/list.h"
 
@@ -38,6 +39,14 @@ static bool ends_batch(const struct fc_world_node *node, const struct fc_event *
 {
     return node->world->config.batch_us != 0 && event->kind != FC_EVENT_BLOCKED &&
            event->kind != FC_EVENT_RESET;
+}
+
+/* With a `pace`, the wall clock outruns the monotonic one. The core would take that for a jump in
+ * every step, and tell its peers, whose next steps would do the same. */
+static void hide_pace(struct fc_world_node *node)
+{
+    if (node->world->config.pace > 1)
+        node->core->jumps.has_offset = false;
 }
 
 /* Steps the core in a transaction, and commits it unless the step fails or a fault is injected. */
@@ -84,6 +93,7 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
         return;
     }
 
+    hide_pace(node);
     enum fc_err err = try_step(node, &event, &effects);
     if (err != FC_OK) {
         fc_world_say(world, "%s: %s; starts afresh", node->name, fc_err_text(err));
