@@ -154,9 +154,9 @@ static void a_storm_of_joins(void **state)
 }
 
 /* The mean degree two seconds after a crash: nobody mends what it has not found broken. */
-static double after_crash(bool news)
+static double after_crash(uint64_t seed, bool news)
 {
-    struct fc_world *world = make(4);
+    struct fc_world *world = make(seed);
     struct fc_overlay overlay;
     fc_overlay_grow(world, 40, SECOND_US / 5);
     run_s(world, 60);
@@ -177,8 +177,11 @@ static double after_crash(bool news)
 static void failures_are_found_on_send(void **state)
 {
     (void)state;
-    double with = after_crash(true), without = after_crash(false);
-    assert_true(with > without + 0.3);
+    enum { SEEDS = 5 }; /* one seed's gain may be anything from 0.15 to 1 */
+    double gain = 0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++)
+        gain += after_crash(seed, true) - after_crash(seed, false);
+    assert_true(gain / SEEDS > 0.3);
 }
 
 static struct fc_hash story(uint64_t seed)
