@@ -51,10 +51,12 @@ static const struct fc_option table[] = {
     {0}};
 static const char doc[] =
     "Runs small random federations, each generated from a seed: links, workloads, crashes, "
-    "partitions, full disks, skewed clocks, governance, dial-only nodes, dying hubs, and "
-    "dishonest nodes and bootstrap peers. The protocol's invariants are checked during and after "
+    "partitions, full disks, skewed and jumping clocks, rollbacks to disk snapshots, governance, "
+    "dial-only nodes, dying hubs, and dishonest nodes and bootstrap peers. "
+    "The protocol's invariants are checked during and after "
     "each run: nothing acknowledged is lost, nothing unsigned is stored, no honest node signs "
-    "twice, honest nodes converge and know it, replicas are consistent, dial-only nodes keep two "
+    "twice or with a date in the future, "
+    "honest nodes converge and know it, replicas are consistent, dial-only nodes keep two "
     "links, one honest bootstrap peer prevents an eclipse, and removed members get nothing new.\n"
     "A failure reports what broke, when and where, and the command that reproduces it.\v"
     "Examples:\n"

@@ -33,6 +33,7 @@ struct shape {
     const char *batch; /* how long nodes collect messages for one transaction */
     uint64_t abuse; /* acts a minute by strangers and retired governors, for example */
     bool silence;  /* some links go silent, mostly for longer than a ping timeout */
+    bool machines; /* clocks jump, and disks are rolled back */
 };
 
 static struct shape draw_shape(struct fc_rng *rng)
@@ -111,6 +112,47 @@ static void write_dying_hubs(struct fc_rng *rng, const struct shape *shape, stru
     }
 }
 
+/* One clock at a time has each offset. The node may also start with its wrong clock. */
+static void write_jump(struct fc_rng *rng, const struct shape *shape, const char *skew,
+                       struct fc_buf *out)
+{
+    uint64_t node = fc_rng_below(rng, shape->nodes), at = between(rng, 4, 18);
+    uint64_t lasts = between(rng, 2, 12);
+    fc_buf_format(out,
+                  "  - {at: %" PRIu64 " s, what: clock-jump, nodes: [%" PRIu64
+                  "], skew: %s, for: %" PRIu64 " s}\n",
+                  at, node, skew, lasts);
+    if (chance(rng, 40))
+        fc_buf_format(out, "  - {at: %" PRIu64 " s, what: restart, nodes: [%" PRIu64 "]}\n", at + 1,
+                      node);
+}
+
+/* The node often comes back without a peer to tell it what it has lost. */
+static void write_rollback(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
+{
+    uint64_t node = fc_rng_below(rng, shape->nodes), at = between(rng, 3, 7);
+    uint64_t age = between(rng, 3, 11);
+    if (chance(rng, 60))
+        fc_buf_format(out,
+                      "  - {at: %" PRIu64 " s, what: isolate, nodes: [%" PRIu64 "], for: %" PRIu64
+                      " s}\n",
+                      at + age, node, between(rng, 2, 12));
+    fc_buf_format(
+        out, "  - {at: %" PRIu64 " s, what: rollback, nodes: [%" PRIu64 "], for: %" PRIu64 " s}\n",
+        at, node, age);
+}
+
+static void write_machine_faults(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
+{
+    static const char *const ahead[] = {"8 h", "2 d", "365 d"};
+    static const char *const others[] = {"7 min", "30 min", "-7 min", "-8 h", "-365 d"};
+    write_jump(rng, shape, PICK(rng, ahead), out);
+    if (chance(rng, 50))
+        write_jump(rng, shape, PICK(rng, others), out);
+    for (uint64_t left = between(rng, 1, 3); left > 0; left--)
+        write_rollback(rng, shape, out);
+}
+
 static void write_faults(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
 {
     fc_buf_format(out, "faults:\n  - {at: 4 s, what: random, rate: %" PRIu64 "/min, for: 20 s}\n",
@@ -141,6 +183,8 @@ static void write_faults(struct fc_rng *rng, const struct shape *shape, struct f
         fc_buf_format(out, "  - {at: %" PRIu64 " s, what: %s, nodes: [0]}\n", between(rng, 12, 24),
                       what);
     }
+    if (shape->machines)
+        write_machine_faults(rng, shape, out);
 }
 
 static const char *pick_behaviour(struct fc_rng *rng)
@@ -193,6 +237,7 @@ static void write_scenario(struct fc_rng *rng, uint64_t seed, struct fc_buf *out
     shape.abuse = seed % 3 == 0 ? 10 + seed % 31 : 0; /* no draw: other seeds keep their scenarios */
     static const char *const batches[] = {"2 ms", "10 ms", "40 ms", "0"};
     shape.batch = batches[seed % 4];
+    shape.machines = seed % 5 == 0;
     fc_buf_format(out, "about: Random federation %" PRIu64 "\nseed: %" PRIu64 "\n", seed, seed);
     write_federation(rng, &shape, out);
     write_network(rng, out);

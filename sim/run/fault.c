@@ -60,6 +60,7 @@ enum fc_err fc_fault_begin_all(struct fc_run *run)
 void fc_fault_finish(struct fc_run *run)
 {
     for (uint32_t i = 0; i < run->fault_count; i++) {
+        fc_fault_free_snapshots(run->faults[i]);
         free(run->faults[i]->nodes);
         if (i < run->scenario->fault_count) /* a repetition borrows its rows */
             free(run->faults[i]->rows);

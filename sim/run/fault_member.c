@@ -10,6 +10,7 @@
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "sim/world/abuse.h"
+#include "sim/world/gate.h"
 
 enum { ADMISSION_POLL_US = 1000000 }; /* how often an operator checks whether it was admitted */
 
@@ -27,10 +28,11 @@ static uint32_t pick_honest_node(struct fc_run *run)
 }
 
 /* Whether governors can submit records through this node: it is up, has disk space, and knows their
- * charter. */
+ * charter. They also heed the warning of a node whose signing gate is closed. */
 static bool may_govern(const struct fc_run *run, uint32_t node)
 {
-    return node != FC_WORLD_NONE && fc_world_can_govern(run->fleet.world, node);
+    return node != FC_WORLD_NONE && fc_world_can_govern(run->fleet.world, node) &&
+           fc_world_gate_is_open(run->fleet.world, node);
 }
 
 /* Gives a joining node its name, class and site, and enters it into the results. */

@@ -9,6 +9,7 @@
 #include "sim/network/view_hyparview.h"
 #include "sim/network/view_static.h"
 #include "sim/scenario/modules.h"
+#include "sim/world/gate.h"
 
 /* -- making ----------------------------------------------------------------------------------- */
 
@@ -202,6 +203,7 @@ static void seed_world(struct fc_fleet *fleet)
         name_member(fleet, i, &members[i]);
         members[i].dials_only = fc_fleet_dials_only(fleet, i);
         members[i].hosted = i >= fleet->nodes;
+        members[i].host = fc_fleet_host(fleet, i);
         members[i].entries = fleet->entries && i < fleet->feeds ? fleet->entries[i] : 0;
         members[i].entry_bytes = fleet->config.scenario->federation.entry_bytes;
     }
@@ -326,6 +328,7 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
                                     .line = config->line,
                                     .tamper = config->tamper,
                                     .observer = config->observer,
+                                    .gates = config->gates,
                                     .counters = true,
                                     .log = config->log};
     world.links.handshake_trips = 4; /* two for ZeroMQ's greeting, two for CURVE */
@@ -532,6 +535,18 @@ static uint64_t bytes_of(const struct fc_fleet *fleet, uint32_t node,
     return bytes;
 }
 
+/* With gates, a publication stands for a scheduled harvest. After a jump it is a command instead,
+ * which the gate allows with the time from before the jump. */
+static enum fc_err publish_full(const struct fc_fleet *fleet, uint32_t node,
+                                const struct fc_publication *what)
+{
+    if (fleet->config.gates == FC_WORLD_GATES_OFF ||
+        fc_world_gate_check(fleet->world, node, FC_GATE_LOCAL).state == FC_GATE_JUMPED)
+        return fc_world_publish(fleet->world, node, what->feed, what->ops, what->count);
+    return fc_world_publish_as(fleet->world, FC_GATE_LOCAL, node, what->feed, what->ops,
+                               what->count);
+}
+
 enum fc_err fc_fleet_publish(struct fc_fleet *fleet, struct fc_publication *publication)
 {
     uint32_t node = fc_fleet_host(fleet, publication->feed);
@@ -545,8 +560,7 @@ enum fc_err fc_fleet_publish(struct fc_fleet *fleet, struct fc_publication *publ
         publication->version = fc_light_delta(fleet->light, delta)->version;
         return FC_OK;
     }
-    enum fc_err err = fc_world_publish(fleet->world, node, publication->feed, publication->ops,
-                                       publication->count);
+    enum fc_err err = publish_full(fleet, node, publication);
     if (err != FC_OK)
         return err;
     struct fc_hash owner = fc_world_participant(fleet->world, publication->feed);

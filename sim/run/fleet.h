@@ -35,6 +35,7 @@ struct fc_fleet_config {
     void *ctx; /* of all callbacks: the same as observer.ctx */
     void (*line)(void *ctx, const char *text);
     bool log;
+    enum fc_world_gates gates;
 };
 struct fc_fleet {
     struct fc_fleet_config config;

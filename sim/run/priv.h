@@ -7,6 +7,7 @@
 #include "sim/network/traffic.h"
 #include "sim/run/churn.h"
 #include "sim/run/fleet.h"
+#include "sim/run/signing.h"
 #include "sim/topology/numbers.h"
 #include "sim/underlay/sites.h"
 
@@ -21,6 +22,7 @@ enum fc_action {
     FC_ACTION_SESSION,    /* a churner's session or downtime ends */
     FC_ACTION_LIE,        /* a dishonest group acts */
     FC_ACTION_CHECKPOINT, /* a node's next */
+    FC_ACTION_SIGN,       /* all nodes sign what is due, in a run with gates */
 };
 
 struct fc_feed_work { /* what a feed has published */
@@ -49,6 +51,7 @@ struct fc_active_fault {
     struct fc_churn_row *rows; /* of a trace */
     uint32_t row_count, row_next;
     bool *keeps_down; /* for each node, whether the trace has it down */
+    struct fc_snapshot **snapshots; /* of a rollback, for each of `nodes` */
 };
 struct fc_liar {
     enum fc_dishonesty kind;
@@ -108,6 +111,7 @@ struct fc_run {
     double rows_midway;    /* of a replica */
     bool settled;          /* operators know which of two rival charters counts */
     uint8_t *checkpointed; /* the first is drawn */
+    struct fc_run_signing signing;
 
     struct fc_signed *heads;
     uint64_t head_count, head_cap;
@@ -233,6 +237,9 @@ static inline void fc_fault_go_on(struct fc_run *run, const struct fc_active_fau
 enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *fault);
 /* By then all clocks have come to where others were ahead of them. */
 uint64_t fc_fault_due_us(const struct fc_run *run);
+
+/* sim/run/fault_machine.c */
+void fc_fault_free_snapshots(struct fc_active_fault *fault);
 
 /* sim/run/churn.c */
 void fc_churn_alarm(struct fc_run *run, uint32_t churner);

@@ -189,7 +189,7 @@ static void check_members(struct fc_run *run, const struct probe *probes, uint32
     for (uint32_t i = 0; i < fc_world_count(world); i++) {
         for (uint32_t j = 0; j < count && fc_promise_counts(run, i); j++) {
             struct fc_hash owner = fc_world_participant(world, probes[j].feed);
-            if (!holds(run, i, &probes[j]))
+            if (!holds(run, i, &probes[j]) && !fc_excuses_has_forked(run, &owner))
                 fc_promise_broken(
                     run, "%s did not receive %s %u.%llu within %d s on a fault-free network (%s)",
                     fc_world_name(world, i), fc_world_name(world, probes[j].feed),
@@ -237,6 +237,7 @@ void fc_probe(struct fc_run *run)
     if (run->fleet.light || run->failure[0] != 0 || run->scenario->dishonest_count != 0)
         return;
     hub_links_await(run);
+    fc_signing_await_gates(run);
     if (run->failure[0] != 0 || run->scenario->links.loss_ppm > LOSS_PPM_MAX)
         return;
     check_broadcast(run);

@@ -49,6 +49,16 @@ static struct fc_hash place_of(uint32_t owner, fc_version version)
     return fc_hash("fedcat.sim.1", fc_span(key, sizeof key));
 }
 
+static void report_fork(struct fc_run *run, uint32_t owner, fc_version version)
+{
+    enum fc_fork_cause cause = fc_excuses_note_fork(run, owner);
+    if (cause != FC_FORK_EXCUSED)
+        fc_promise_broken(run, "%s signed two heads at version %u.%llu%s",
+                          fc_fleet_name(&run->fleet, owner), fc_version_incarnation(version),
+                          (unsigned long long)fc_version_seq(version),
+                          cause == FC_FORK_UNEXCUSED ? " after a rollback" : "");
+}
+
 void fc_promise_signed(struct fc_run *run, uint32_t owner, fc_version version,
                        const struct fc_hash *hash)
 {
@@ -65,9 +75,7 @@ void fc_promise_signed(struct fc_run *run, uint32_t owner, fc_version version,
     run->head_count++;
     uint32_t host = owner < run->fleet.feeds ? fc_fleet_host(&run->fleet, owner) : owner;
     if (first != FC_NUMBERS_NONE && run->honest && run->honest[host])
-        fc_promise_broken(run, "%s signed two heads at version %u.%llu",
-                          fc_fleet_name(&run->fleet, owner), fc_version_incarnation(version),
-                          (unsigned long long)fc_version_seq(version));
+        report_fork(run, owner, version);
 }
 
 void fc_promise_accepted(struct fc_run *run, uint32_t node, uint32_t owner, fc_version version,
@@ -130,6 +138,7 @@ const char *fc_promise_verdict(const struct fc_run *run, uint32_t node, uint32_t
 /* -- convergence ------------------------------------------------------------------------------ */
 
 struct view {
+    const struct fc_run *run;
     struct fc_replica *replica;
     const struct fc_ledger *ledger;
     bool withholds; /* there are takedowns */
@@ -174,6 +183,8 @@ static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
     struct view *view = ctx;
     struct fc_participant party;
     uint8_t version[8];
+    if (fc_excuses_has_forked(view->run, &feed->participant))
+        return FC_OK;
     fc_put_be64(version, feed->version);
     bool contested = fc_ledger_participant(view->ledger, &feed->participant, &party) == FC_OK &&
                      (party.contested || party.recovery_frozen);
@@ -231,7 +242,7 @@ static void add_ledger(struct view *view)
 static bool look(struct fc_run *run, uint32_t node, struct fc_hash out[2])
 {
     struct fc_replica *replica = fc_world_replica(run->fleet.world, node);
-    struct view view = {.replica = replica, .ledger = fc_replica_ledger(replica)};
+    struct view view = {.run = run, .replica = replica, .ledger = fc_replica_ledger(replica)};
     fc_hasher_init(&view.heads, "fedcat.sim.1");
     fc_hasher_init(&view.contested, "fedcat.sim.1");
     add_ledger(&view);
@@ -504,7 +515,7 @@ static void compare_readers(struct fc_run *run, uint32_t a, uint32_t b)
         struct fc_participant party;
         fc_ledger_participant_at(ledger, i, &party);
         struct fc_hash one = shown_of(run, a, &party.id), other = shown_of(run, b, &party.id);
-        if (!fc_hash_eq(&one, &other))
+        if (!fc_hash_eq(&one, &other) && !fc_excuses_has_forked(run, &party.id))
             fc_promise_broken(run, "readers' views of %s differ between %s and %s",
                               fc_world_owner_name(world, &party.id), fc_world_name(world, a),
                               fc_world_name(world, b));

@@ -129,6 +129,9 @@ static void on_alarm(void *ctx, uint64_t tag)
     case FC_ACTION_CHECKPOINT:
         checkpoint(run, number);
         break;
+    case FC_ACTION_SIGN:
+        fc_signing_alarm(run);
+        break;
     case FC_ACTION_SESSION:
         fc_churn_alarm(run, number);
         break;
@@ -259,6 +262,8 @@ static enum fc_err make_fleet(struct fc_run *run)
                      .pushed = on_pushed,
                      .accepted = on_accepted,
                      .signed_head = on_signed,
+                     .dated = fc_signing_check_date,
+                     .gate_evidence = fc_excuses_note_evidence,
                      .life = on_life,
                      .limit = fc_run_limit,
                      .alarm = on_alarm},
@@ -272,6 +277,8 @@ static enum fc_err make_fleet(struct fc_run *run)
         .ctx = run,
         .line = run->config.line ? on_line : NULL,
         .log = run->config.log};
+    if (fc_signing_needs_gates(run->scenario))
+        config.gates = run->config.ignores_gates ? FC_WORLD_GATES_IGNORED : FC_WORLD_GATES_ON;
     return fc_fleet_create(&config, &run->fleet, run->error);
 }
 
@@ -315,7 +322,7 @@ static void start_nodes(struct fc_run *run)
     run->last_start_us = run->startup_check_us = over_us * (nodes - 1) / nodes;
     for (uint32_t i = 0; i < nodes; i++) {
         fc_run_alarm(run, over_us * i / nodes, FC_ACTION_START, i);
-        if (spec->checkpoints && run->fleet.world)
+        if (spec->checkpoints && run->fleet.world && run->fleet.config.gates == FC_WORLD_GATES_OFF)
             checkpoint(run, i);
     }
 }
@@ -366,6 +373,8 @@ static enum fc_err begin(struct fc_run *run)
     err = fc_names_select(run);
     if (err == FC_OK)
         err = fc_work_begin(run);
+    if (err == FC_OK)
+        err = fc_signing_begin(run);
     if (err == FC_OK)
         err = fc_fault_begin_all(run);
     if (err == FC_OK)
@@ -493,6 +502,8 @@ static void play_until(struct fc_run *run, uint64_t until_us)
 static bool settle(struct fc_run *run)
 {
     uint64_t now_us = fc_run_now_us(run), due_us = fc_fault_due_us(run);
+    if (run->signing.due_us > due_us)
+        due_us = run->signing.due_us;
     uint64_t end_us = (due_us > now_us ? due_us : now_us) + run->scenario->settle_us;
     bool converged = fc_promise_is_converged(run);
     while (!converged && fc_run_now_us(run) < end_us && run->failure[0] == 0) {
@@ -519,6 +530,7 @@ static void finish(struct fc_run *run)
     fc_work_finish(run);
     fc_fault_finish(run);
     fc_lie_finish(run);
+    fc_signing_finish(run);
     fc_fleet_finish(&run->fleet);
     fc_bootstrap_finish(run);
     free(run->modules.hosts); /* after the nodes, which use them */

@@ -24,6 +24,7 @@ struct fc_run_config {
     uint64_t until_us;    /* stop there; 0: at its end */
     const char *node;     /* only lines that mention the node with this name; NULL: all */
     bool log;             /* what nodes log is among the lines */
+    bool ignores_gates;   /* nodes sign whatever their gates say: to test the invariants */
     void *ctx;
     void (*line)(void *ctx, const char *text);                           /* NULL: no lines */
     void (*progress)(void *ctx, const struct fc_run_progress *progress); /* NULL: none */

@@ -276,6 +276,9 @@ static void publish(struct fc_run *run, const struct fc_workload_spec *work)
             if (run->honest[node] && !run->left[node])
                 fc_results_publish(run->results, fc_run_now_us(run), &delta);
             fc_lie_published(run, node, feed);
+        } else if (run->signing.records && (err == FC_E_AGAIN || err == FC_E_FUTURE)) {
+            fc_warn(&run->warnings, "publication-gated", 1,
+                    "a delta was not published, because its node's signing gate refused it");
         } else if (!may_refuse(err)) {
             fc_promise_broken(run, "%s cannot publish: %s", fc_fleet_name(&run->fleet, node),
                               fc_err_text(err));

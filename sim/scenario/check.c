@@ -223,6 +223,8 @@ static bool fault_fits(const struct fc_scenario_item *check)
         fc_fault_has(fault->kind, FC_FAULT_OF_FULL))
         return fc_clash_in(check, "what", "is %s, which light nodes do not support; set kind: full",
                            word);
+    if (check->scenario->federation.pace > 1 && fc_fault_has(fault->kind, FC_FAULT_GATED))
+        return fc_clash_in(check, "what", "is %s, which needs federation.pace: 1", word);
     if (!before_end(check, fault->at_us))
         return fc_clash_in(check, "at", "is after the end of the run (run.for)");
     if (fault->kind == FC_FAULT_CHURN && !churn_fits(check))

@@ -25,6 +25,7 @@ enum fc_fault_trait {
     /* The fault sets a state of each node, and its end resets that state. Where faults of one kind
      * overlap, a node stays affected until the last of them ends. */
     FC_FAULT_NESTS = 1 << 15,
+    FC_FAULT_GATED = 1 << 16, /* in a run that has it, nodes use the signing gate */
 };
 
 /* Each row is X(with, id, name, word, traits, description). `with` is an argument of the caller's,
@@ -112,7 +113,15 @@ enum fc_fault_trait {
     X(with, ABUSE, abuse, "abuse", FC_WITH_FOR | FC_WITH_RATE | FC_FAULT_OF_FULL,                  \
       "A random one of the last five, or a `rotate`, at a `rate`")                                 \
     X(with, RANDOM, random, "random", FC_WITH_FOR | FC_WITH_RATE,                                  \
-      "A random transient fault from those above but `freeze`, on a few nodes, at a `rate`")
+      "A random transient fault from those above but `freeze`, on a few nodes, at a `rate`")       \
+    X(with, CLOCK_JUMP, clock_jump, "clock-jump",                                                  \
+      FC_WITH_FOR | FC_WITH_PICK | FC_WITH_SKEW | FC_FAULT_OF_FULL | FC_FAULT_MENDED |             \
+          FC_FAULT_NESTS | FC_FAULT_GATED,                                                         \
+      "The nodes' clocks jump by `skew`, and back after `for`. All nodes use the signing gate")    \
+    X(with, ROLLBACK, rollback, "rollback",                                                        \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_GATED,                              \
+      "The nodes' disks are saved, and after `for` the nodes restart from these snapshots. All "   \
+      "nodes use the signing gate")
 
 enum fc_fault_kind {
 #define FC_FAULT_ENUM(with, id, name, word, traits, text) FC_FAULT_##id,

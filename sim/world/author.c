@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/world/gate.h"
 #include "sim/world/priv.h"
 
 struct work {
@@ -49,6 +50,10 @@ static enum fc_err sign_next(void *ctx, struct fc_span head_body, struct fc_span
     if (err == FC_OK)
         err = fc_head_parse(&parsed, &head);
     if (err == FC_OK && work->counted && head.version <= node->counter)
+        err = FC_E_COUNTER;
+    /* As the daemon's counter: heads that it does not know may be a thief's or a clone's. */
+    if (err == FC_OK && work->counted && node->was_counter_restored &&
+        !fc_hash_is_zero(&head.previous) && head.version != node->counter + 1)
         err = FC_E_COUNTER;
     return err;
 }
@@ -105,12 +110,18 @@ enum fc_err fc_world_author(struct fc_world *world, uint32_t owner, struct fc_re
 enum fc_err fc_world_publish(struct fc_world *world, uint32_t at, uint32_t owner,
                              const struct fc_world_op *list, uint32_t count)
 {
+    return fc_world_publish_as(world, FC_GATE_COMMAND, at, owner, list, count);
+}
+
+enum fc_err fc_world_publish_as(struct fc_world *world, enum fc_gate_work kind, uint32_t at,
+                                uint32_t owner, const struct fc_world_op *list, uint32_t count)
+{
+    const struct fc_world_observer *observer = &world->config.observer;
     const struct fc_world_node *node = world->nodes[owner];
     struct work work = {.world = world,
                         .owner = owner,
                         .list = list,
                         .count = count,
-                        .now_ms = fc_world_wall_ms(world, world->nodes[at]),
                         .counted = world->config.counters};
     if (count == 1)
         fc_world_say(world, "%s %s %s, at %s", node->name, list[0].content ? "puts" : "deletes",
@@ -118,7 +129,14 @@ enum fc_err fc_world_publish(struct fc_world *world, uint32_t at, uint32_t owner
     else
         fc_world_say(world, "%s publishes %u operations, at %s", node->name, count,
                      world->nodes[at]->name);
-    return fc_world_local(world, at, write, &work);
+    enum fc_err err = fc_world_gate_admit(world, at, kind, owner, &work.now_ms);
+    if (err == FC_E_AGAIN || err == FC_E_FUTURE)
+        fc_world_say(world, "the signing gate of %s refuses that", world->nodes[at]->name);
+    if (err == FC_OK)
+        err = fc_world_local(world, at, write, &work);
+    if (err == FC_OK && observer->dated)
+        observer->dated(observer->ctx, at, FC_RECORD_HEAD, work.now_ms);
+    return err;
 }
 
 void fc_world_false_head(struct fc_world *world, uint32_t owner, uint32_t at, struct fc_buf *out)

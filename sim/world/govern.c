@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/world/gate.h"
 #include "sim/world/priv.h"
 #include "store/core/ledger/feed_restart.h"
 #include "store/core/ledger/numbers.h"
@@ -124,6 +125,9 @@ enum fc_err fc_world_checkpoint(struct fc_world *world, uint32_t at)
         err = fc_record_sign(FC_RECORD_CHECKPOINT, fc_buf_span(&body), &node->feed_key, &record);
     if (err == FC_OK)
         err = fc_world_hand_in(world, at, fc_buf_span(&record));
+    if (err == FC_OK && world->config.observer.dated)
+        world->config.observer.dated(world->config.observer.ctx, at, FC_RECORD_CHECKPOINT,
+                                     fc_world_wall_ms(world, node));
     fc_buf_finish(&body);
     fc_buf_finish(&record);
     return err;
@@ -312,7 +316,7 @@ bool fc_world_open_incarnation(struct fc_world *world, uint32_t owner)
         feed.version = 0;
     if (fc_version_incarnation(feed.version) == known.certificate->certificate.incarnation)
         return true;
-    enum fc_err err = fc_world_publish(world, owner, owner, NULL, 0);
+    enum fc_err err = fc_world_publish_as(world, FC_GATE_UNATTENDED, owner, owner, NULL, 0);
     if ((err == FC_E_COUNTER || err == FC_E_STALE) &&
         fc_world_recover(world, owner, owner) == FC_OK)
         err = fc_world_publish(world, owner, owner, NULL, 0);
@@ -453,12 +457,13 @@ void fc_world_pin_all(struct fc_world *world)
 void fc_world_descriptor(struct fc_world *world, const struct fc_world_node *node,
                          struct fc_buf *record)
 {
+    const uint64_t time_ms = fc_world_gate_check(world, node->index, FC_GATE_LOCAL).time_ms;
     struct fc_descriptor descriptor = {.federation = world->federation,
                                        .participant = node->participant,
                                        .node_key = node->node_key,
                                        .region = fc_span_str("eu"),
                                        .seq = 1,
-                                       .time_ms = fc_world_wall_ms(world, node)};
+                                       .time_ms = time_ms};
     if (node->endpoint[0] != 0) {
         descriptor.endpoint_count = 1;
         descriptor.endpoints[0] = fc_span_str(node->endpoint);
@@ -483,5 +488,6 @@ void fc_world_describe(struct fc_world *world, uint32_t index)
     must_hand_in(world, index, &record);
     fc_buf_finish(&record);
     if (index < world->config.feeds && node->counter == 0)
-        fc_world_publish(world, index, index, NULL, 0); /* refused if it is revoked already */
+        /* refused if it is revoked already; a closed gate leaves it to periodic_signing.h */
+        fc_world_publish_as(world, FC_GATE_UNATTENDED, index, index, NULL, 0);
 }

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "sim/world/gate.h"
+
 /* Derives a seed from the world's seed, a label that names its purpose, and two numbers. */
 void fc_world_derive(const struct fc_world *world, const char *label, uint64_t a, uint64_t b,
                      uint8_t seed[32])
@@ -77,11 +79,14 @@ uint64_t fc_world_now_us(const struct fc_world *world)
     return fc_network_now_us(world->network);
 }
 
-/* The node's wall clock, which runs `pace` times as fast as simulated time, and is off by the
- * node's skew. */
-uint64_t fc_world_wall_ms(const struct fc_world *world, const struct fc_world_node *node)
+/* Wall clocks run `pace` times as fast as simulated time. */
+uint64_t fc_world_true_ms(const struct fc_world *world)
 {
     uint64_t pace = world->config.pace ? world->config.pace : 1;
-    return (uint64_t)((int64_t)(FC_WORLD_EPOCH_MS + fc_world_now_us(world) / 1000 * pace) +
-                      node->skew_ms);
+    return FC_WORLD_EPOCH_MS + (fc_world_now_us(world) / 1000 * pace);
+}
+
+uint64_t fc_world_wall_ms(const struct fc_world *world, const struct fc_world_node *node)
+{
+    return (uint64_t)((int64_t)fc_world_true_ms(world) + node->skew_ms + node->jump_ms);
 }

@@ -131,21 +131,25 @@ static void observe_limit(void *ctx, const char *code, uint64_t value)
     observer->limit(observer->ctx, code, value);
 }
 
-static enum fc_err open_store(const struct fc_world *world, struct fc_world_node *node)
+enum fc_err fc_world_open_store(const struct fc_world *world, struct fc_world_node *node)
 {
     char path[4096];
     if (node->kv)
         return FC_OK;
     if (!world->config.lmdb_dir)
         return fc_kv_mem_clone(world->blank, &node->kv);
-    snprintf(path, sizeof path, "%s/%s", world->config.lmdb_dir, node->name);
+    if (node->rollbacks == 0)
+        snprintf(path, sizeof path, "%s/%s", world->config.lmdb_dir, node->name);
+    else
+        snprintf(path, sizeof path, "%s/%s.%u", world->config.lmdb_dir, node->name,
+                 node->rollbacks);
     struct fc_kv_lmdb_config config = {.path = path, .create = true, .unsynced = true};
     return fc_kv_lmdb_open(&config, &node->kv);
 }
 
 static enum fc_err open_replica(struct fc_world *world, struct fc_world_node *node)
 {
-    enum fc_err err = open_store(world, node);
+    enum fc_err err = fc_world_open_store(world, node);
     if (err != FC_OK)
         return err;
     struct fc_replica_config config = {.kv = node->kv,
@@ -228,6 +232,8 @@ void fc_world_start(struct fc_world *world, uint32_t index)
     node->up = true;
     node->life++;
     node->tick_at_us = UINT64_MAX;
+    node->checkpoint_due_ms = 0;
+    fc_world_gate_start(world, node);
     fc_network_up(world->network, index);
     if (world->config.observer.life)
         world->config.observer.life(world->config.observer.ctx, index, true);
@@ -263,7 +269,7 @@ static enum fc_err copy_table(struct fc_txn *from, struct fc_txn *to, enum fc_ta
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err copy_store(struct fc_kv *from, struct fc_kv *to)
+enum fc_err fc_world_copy_store(struct fc_kv *from, struct fc_kv *to)
 {
     struct fc_kv_stat stat;
     struct fc_txn *read = NULL, *write = NULL;
@@ -284,14 +290,13 @@ static enum fc_err copy_store(struct fc_kv *from, struct fc_kv *to)
     return err;
 }
 
-/* What a node starts from: a clone in memory, or a copy on the disk. */
-static enum fc_err give_store(struct fc_world *world, struct fc_world_node *node,
-                              struct fc_kv *seeded)
+enum fc_err fc_world_give_store(struct fc_world *world, struct fc_world_node *node,
+                                struct fc_kv *seeded)
 {
     if (!world->config.lmdb_dir)
         return fc_kv_mem_clone(seeded, &node->kv);
-    enum fc_err err = open_store(world, node);
-    return err == FC_OK ? copy_store(seeded, node->kv) : err;
+    enum fc_err err = fc_world_open_store(world, node);
+    return err == FC_OK ? fc_world_copy_store(seeded, node->kv) : err;
 }
 
 /* -- members from the start ------------------------------------------------------------------- */
@@ -358,6 +363,7 @@ void fc_world_seed(struct fc_world *world, const struct fc_world_member *members
         struct fc_world_node *node = make_node(world, members[i].name, members[i].dials_only);
         memcpy(node->country, members[i].country, 2);
         node->hosted = members[i].hosted;
+        node->host = members[i].host;
     }
     world->seeding = true;
     enum fc_err err = fc_kv_mem_clone(world->blank, &config.kv);
@@ -370,7 +376,7 @@ void fc_world_seed(struct fc_world *world, const struct fc_world_member *members
         err = fc_replica_digest(replica, &(struct fc_digest){0});
     for (uint32_t i = 0; i < count && err == FC_OK; i++)
         if (!members[i].hosted)
-            err = give_store(world, world->nodes[i], config.kv);
+            err = fc_world_give_store(world, world->nodes[i], config.kv);
     assert(err == FC_OK);
     world->seeding = false;
     world->seeded = replica;

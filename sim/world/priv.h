@@ -2,6 +2,7 @@
 #ifndef FC_SIM_WORLD_PRIV_H
 #define FC_SIM_WORLD_PRIV_H
 
+#include "net/core/signing_gate.h"
 #include "net/wire/rng.h"
 #include "sim/topology/numbers.h"
 #include "sim/world/memo.h"
@@ -34,6 +35,7 @@ struct fc_world_node {
     uint32_t keys_made; /* feed keys so far */
     uint16_t opened;    /* the last incarnation that it opened by a recovery */
     fc_version counter; /* the last version signed, beside the key */
+    bool was_counter_restored; /* from a snapshot, so it may be behind the feed */
 
     struct fc_kv *kv; /* the replica's while up, else what survived; NULL: on the disk */
     struct fc_replica *replica;
@@ -41,7 +43,12 @@ struct fc_world_node {
     bool up, described, founder, disk_full;
     bool hosted; /* a participant without a node */
     uint32_t life; /* starts so far */
-    int64_t skew_ms;
+    uint32_t host; /* the node that publishes a hosted participant's feed */
+    uint32_t rollbacks;
+    int64_t skew_ms, jump_ms;
+    struct fc_gate gate;
+    uint64_t gate_due_us;       /* its next update */
+    uint64_t checkpoint_due_ms; /* with gates; 0: not planned */
     uint64_t tick_at_us, ticked_us;
     uint32_t idle_ticks; /* in a row at one moment */
     enum fc_err fail_commit;
@@ -118,6 +125,22 @@ enum fc_err fc_world_add_entries(struct fc_world *world, struct fc_replica *repl
 
 /* sim/world/node.c */
 void fc_world_node_destroy(struct fc_world_node *node);
+/* Sets node->kv, unless it is set. */
+enum fc_err fc_world_open_store(const struct fc_world *world, struct fc_world_node *node);
+enum fc_err fc_world_copy_store(struct fc_kv *from, struct fc_kv *to); /* into an empty one */
+/* What a node starts from: a clone in memory, or a copy on the disk. */
+enum fc_err fc_world_give_store(struct fc_world *world, struct fc_world_node *node,
+                                struct fc_kv *seeded);
+
+/* sim/world/gate.c */
+void fc_world_gate_start(struct fc_world *world, struct fc_world_node *node);
+void fc_world_gate_update(struct fc_world *world, struct fc_world_node *node); /* with gates only */
+/* Whether the clock has jumped since the gate's last update. */
+bool fc_world_has_unseen_jump(const struct fc_world *world, const struct fc_world_node *node);
+/* Whether node `at` may sign a head of `owner`, and with which time. FC_E_CLOSED: it is down.
+ * FC_E_AGAIN, FC_E_FUTURE. */
+enum fc_err fc_world_gate_admit(const struct fc_world *world, uint32_t at, enum fc_gate_work work,
+                                uint32_t owner, uint64_t *time_ms);
 
 /* govern.c: appends a signed record. */
 void fc_world_sign(struct fc_world *world, enum fc_record_type type, const struct fc_buf *body,

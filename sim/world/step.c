@@ -106,6 +106,8 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
 
     apply_effects(world, node, &effects);
     fc_effects_finish(&effects);
+    if (node->up && world->config.gates != FC_WORLD_GATES_OFF)
+        fc_world_gate_update(world, node);
     if (node->up)
         schedule_tick(world, node);
 }

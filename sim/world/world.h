@@ -26,6 +26,10 @@ struct fc_world_observer {
                      const struct fc_arrival *head);
     /* A head was signed by the world: nobody else can sign. */
     void (*signed_head)(void *ctx, uint32_t owner, fc_version version, const struct fc_hash *hash);
+    /* A node signed a head or a checkpoint with this date. */
+    void (*dated)(void *ctx, uint32_t node, enum fc_record_type type, uint64_t time_ms);
+    /* A node's signing gate may be about to weigh what its peers have told it. */
+    void (*gate_evidence)(void *ctx, uint32_t node);
     /* Started (true) or crashed. */
     void (*life)(void *ctx, uint32_t node, bool up);
     /* A node reached a limit of its protocol. */
@@ -33,6 +37,9 @@ struct fc_world_observer {
     /* An alarm of fc_world_alarm. */
     void (*alarm)(void *ctx, uint64_t tag);
 };
+
+/* Whether nodes run signing gates (gate.h). Ignored gates run, but hold nothing back. */
+enum fc_world_gates { FC_WORLD_GATES_OFF, FC_WORLD_GATES_ON, FC_WORLD_GATES_IGNORED };
 
 struct fc_world_config {
     uint64_t seed;
@@ -58,6 +65,7 @@ struct fc_world_config {
     /* May change a message on its way, or drop it (false); NULL: honest. */
     bool (*tamper)(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message);
     struct fc_world_observer observer;
+    enum fc_world_gates gates;
     bool counters; /* owners never sign twice at one version, wherever they publish */
     bool log;      /* put the core's log lines into the trace */
 };
@@ -91,6 +99,7 @@ struct fc_world_member {
     char country[3];
     bool dials_only;
     bool hosted; /* it has no node, and so no descriptor or store: others publish its feed */
+    uint32_t host; /* the node that does, if it is hosted */
     uint32_t entries, entry_bytes; /* that its feed has besides the first, with serials from 0 */
 };
 void fc_world_seed(struct fc_world *world, const struct fc_world_member *members, uint32_t count,
