@@ -112,16 +112,16 @@ static void write_dying_hubs(struct fc_rng *rng, const struct shape *shape, stru
     }
 }
 
-/* One clock at a time has each offset. The node may also start with its wrong clock. */
+/* A second machine on the same host may jump too, and the node may start with its wrong clock. */
 static void write_jump(struct fc_rng *rng, const struct shape *shape, const char *skew,
                        struct fc_buf *out)
 {
     uint64_t node = fc_rng_below(rng, shape->nodes), at = between(rng, 4, 18);
     uint64_t lasts = between(rng, 2, 12);
-    fc_buf_format(out,
-                  "  - {at: %" PRIu64 " s, what: clock-jump, nodes: [%" PRIu64
-                  "], skew: %s, for: %" PRIu64 " s}\n",
-                  at, node, skew, lasts);
+    fc_buf_format(out, "  - {at: %" PRIu64 " s, what: clock-jump, nodes: [%" PRIu64, at, node);
+    if (chance(rng, 30))
+        fc_buf_format(out, ", %" PRIu64, (node + 1) % shape->nodes);
+    fc_buf_format(out, "], skew: %s, for: %" PRIu64 " s}\n", skew, lasts);
     if (chance(rng, 40))
         fc_buf_format(out, "  - {at: %" PRIu64 " s, what: restart, nodes: [%" PRIu64 "]}\n", at + 1,
                       node);

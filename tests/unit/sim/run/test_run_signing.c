@@ -53,6 +53,14 @@ static void a_jump_brings_on_no_heartbeat(void **state)
                          "dated a head 172800 s ahead");
 }
 
+static void two_machines_that_jump_alike_do_not_confirm_each_other(void **state)
+{
+    (void)state;
+    expect_gate_prevents(
+        FEDERATION "faults: [{at: 5 s, what: clock-jump, nodes: [2, 5], skew: 2 d, for: 5 s}]\n",
+        "dated a head 172800 s ahead");
+}
+
 static void a_jump_brings_on_no_checkpoint(void **state)
 {
     (void)state;
@@ -153,6 +161,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_jump_brings_on_no_heartbeat),
+        cmocka_unit_test(two_machines_that_jump_alike_do_not_confirm_each_other),
         cmocka_unit_test(a_jump_brings_on_no_checkpoint),
         cmocka_unit_test(publishing_goes_on_during_a_jump),
         cmocka_unit_test(a_node_that_starts_with_a_wrong_clock_waits),
