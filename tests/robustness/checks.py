@@ -271,6 +271,38 @@ def heal(federation, but=None):
             node.start()
 
 
+def check_gate_open(node):
+    signing = node.status().get("signing")
+    if signing != "open":
+        raise Violation("8 unattended signing did not resume", f"{node} has \"{signing}\"")
+    node.confirmed_process = node.process
+
+
+def open_gates(federation, is_patient):
+    """Waits until every node may sign by itself. A node with a single peer would wait 30 s, so its
+    operator confirms the clock unless `is_patient`. The nodes must have caught up."""
+    for node in federation.members():
+        if node.has_gate() and node.confirmed_process is not node.process:
+            if not is_patient and node.get("/v1/status")["peers_open"] < 2:
+                node.must("clock", "--confirm")
+            eventually(CONVERGE_SECONDS, check_gate_open, node)
+
+
+def check_no_false_alarm(node):
+    causes = {"node_cloned": node.cloned_process, "store_damaged": None,
+              "store_repaired": node.damaged_process}
+    for name in sorted(node.conditions() & causes.keys()):
+        if causes[name] is not node.process:
+            raise Violation("7 false alarm", f"{node} has the condition {name}")
+
+
+def catch_up(federation):
+    """Heals and waits, without the checks of `settle`."""
+    heal(federation)
+    federation.site.note("# wait until all nodes agree")
+    eventually(CONVERGE_SECONDS, check_convergence, federation)
+
+
 def replace_stranded_keys(federation):
     """As the manual says for a key that has signed versions which no node has any more."""
     for participant in sorted(federation.stranded, key=str):
@@ -297,6 +329,7 @@ def settle(federation, step, last=False):
     federation.site.note("# wait until all nodes agree")
     eventually(CONVERGE_SECONDS, check_convergence, federation)
     replace_stranded_keys(federation)
+    open_gates(federation, is_patient=last)
     if federation.north in federation.unconfirmed and (
             model.blocked or model.lifted or federation.backdated):
         eventually(CONVERGE_SECONDS, check_blocks, federation)
@@ -318,6 +351,7 @@ def settle(federation, step, last=False):
     for node in federation.members() if last else thoroughly:
         if node.is_under_test():
             node.must("verify", quiet=True)
+            check_no_false_alarm(node)
     reading_keys.try_replaced_keys(federation, step, 3 if last else 1)
     for node in thoroughly:
         if node.is_under_test():

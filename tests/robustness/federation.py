@@ -118,6 +118,9 @@ class Node(Machine):
         self.given = set()  # markers that it was asked to publish in the clear
         self.dropped_at = None
         self.restored_at = -2
+        self.confirmed_process = None  # the daemon whose signing gate was last seen open
+        self.cloned_process = None  # the daemon beside which a copy last ran
+        self.damaged_process = None  # the daemon that last started on a damaged store
 
     def is_under_test(self):
         """A released node gets fewer operations and checks."""
@@ -126,6 +129,10 @@ class Node(Machine):
     def is_at_least(self, *version):
         """Whether it runs the program under test, or a release of this version or later."""
         return self.is_under_test() or self.program.version() >= version
+
+    def has_gate(self):
+        """Whether it waits for its peers before it signs by itself. Release 0.5 does not."""
+        return self.program.knows("clock", "--confirm")
 
     def keys_of(self, participant):
         return {key for key in self.reading_keys if key.participant == participant}
@@ -185,6 +192,9 @@ class Node(Machine):
     def status(self):
         return next(iter(self.run("status", "--json", quiet=True).objects()), {})
 
+    def conditions(self):
+        return {it["name"] for it in self.status().get("conditions", [])}
+
     def launch(self):
         """The first start of a new home."""
         self.configure()
@@ -197,7 +207,7 @@ class Node(Machine):
 class Federation:
     def __init__(self, site, program, without, skew):
         self.site, self.program, self.model = site, program, Model()
-        self.skew = skew  # the library that gives a command a wrong clock, if there is one
+        self.skew = skew  # the library that gives a program a wrong clock, if there is one
         self.without = without  # operations and checks to leave out
         self.nodes, self.participants = [], {}
         self.touched = set()  # the nodes that the current step has used
@@ -235,6 +245,12 @@ class Federation:
     def serve(self, path, text):
         self.pages[path] = text
         self.site.note(f"# {self.portal_url}{path} now serves: {text}")
+
+    def cut_off(self, *nodes):
+        """These nodes can reach only each other."""
+        self.site.note(f"# all links between {list(nodes)} and the other nodes are cut")
+        self.site.links.update({frozenset((node, other)): "cut" for node in nodes
+                                for other in self.nodes if other not in nodes})
 
     def hand_over_kill(self, node, slower=1):
         """If a kill is due, it cuts off this node's next command or request."""
