@@ -155,6 +155,7 @@ class Machine:
         self.process, self.paused, self.full = None, False, False
         self.answered_at = 0  # for the first time since it was last started
         self.environment = ENVIRONMENT
+        self.can_jump = False  # whether set_clock reaches the daemon that was last started
         self.kill_after = None  # seconds after which the next change is cut off by kill -9
         (site.folder / name).mkdir()
         site.note(f"mkdir {name}")
@@ -186,6 +187,14 @@ class Machine:
                     "review: true}}\n")
         self.site.write(f"{self.home}/fedcat.yaml", "\n".join(kept))
 
+    def change_setting(self, name, value):
+        """For a setting on one line of fedcat.yaml. None removes it."""
+        path = f"{self.home}/fedcat.yaml"
+        lines = [it for it in (self.site.folder / path).read_text().splitlines()
+                 if not it.startswith(f"{name}:")]
+        lines += [] if value is None else [f"{name}: {value}"]
+        self.site.write(path, "\n".join(lines) + "\n")
+
     def command_line(self, words):
         return f"{self.program.name} {shlex.join(words)} --home {self.home}"
 
@@ -199,14 +208,24 @@ class Machine:
         """The commands in the body have a wrong clock. The library is tests/tools/skew.c."""
         self.site.note(f"# the clock of the next command is {seconds} s behind")
         (self.site.folder / "skew").write_text(str(-seconds))
+        before = self.environment
         self.environment = {**ENVIRONMENT, "LD_PRELOAD": library, "SKEW_FILE": "skew"}
         yield
-        self.environment = ENVIRONMENT
+        self.environment = before
+
+    def set_clock(self, seconds_ahead, library):
+        """For commands, and for a daemon that was started after the first call."""
+        self.site.note(f"# the clock of {self} is now {seconds_ahead:+} s from the right time")
+        draft = self.site.folder / "clock.new"
+        draft.write_text(str(seconds_ahead))
+        draft.replace(self.site.folder / f"{self}.clock")
+        self.environment = {**ENVIRONMENT, "LD_PRELOAD": library, "SKEW_FILE": f"{self}.clock"}
 
     def start(self):
         self.site.note(f"{self.command_line(['run'])} 2>>{self}.log & {self}=$!")
         with open(self.log, "a") as log:
             self.process = self.spawn(["run"], stdout=log, stderr=log)
+        self.can_jump = self.environment is not ENVIRONMENT
         deadline = time.monotonic() + HANG_SECONDS
         while self.request("GET", "/healthz", quiet=True).status is None:
             if time.monotonic() > deadline:

@@ -6,6 +6,9 @@ the model what it did, and returns "done", "refused" or "unknown". It may raise 
 
 import attestations
 import charters
+import clocks
+import clones
+import damage
 import governance
 import hand_made
 import maintenance
@@ -14,6 +17,7 @@ import parts
 import readers
 import recovery
 import sheets
+import snapshots
 import sources
 import tokens
 import writes
@@ -173,6 +177,13 @@ OPERATIONS = {
     "cut-links": (3, lambda *both: damage_links(*both, ["cut", "stalled"])),
     "slow-links": (1, lambda *both: damage_links(*both, ["slow"])),
     "fill-disk": (2, fill_disk),
+    "jump-clock": (0.4, clocks.jump),
+    "start-with-wrong-clock": (0.4, clocks.start_wrong),
+    "roll-back": (0.3, snapshots.roll_back),
+    "roll-back-alone": (0.3, snapshots.roll_back_alone),
+    "clone": (0.3, clones.run_clone),
+    "flip-bits": (0.5, damage.flip_bits),
+    "flip-bits-alone": (0.3, damage.flip_bits_alone),
     "read": (2, read),
     "settle": (4, let_settle),
 }

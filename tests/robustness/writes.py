@@ -202,6 +202,22 @@ def sign_offline(federation, step):
     return answer.outcome
 
 
+def publish_new(writer, step, key, audience=PUBLIC):
+    """Publishes a new version by a command."""
+    marker = writer.federation.new_marker(step, writer.participant, key)
+    answer = publish(writer, step, key, marker, audience)
+    writer.check_accepted(answer, writer.can_put(key, audience))
+    writer.put(key, marker, audience, answer.outcome)
+    return answer.outcome
+
+
+def delete_by_command(writer, key):
+    answer = writer.run("delete", key)
+    writer.check_accepted(answer, writer.has(key))
+    writer.change(("offer", key), answer.outcome, lambda _: None)
+    writer.end()
+
+
 def publish_last(federation, step, participant):
     """A write that must succeed, and others that no former reader may open."""
     writer, key = Writer(federation, participant, participant.signer), f"urn:last:{participant}"
@@ -210,8 +226,4 @@ def publish_last(federation, step, participant):
     writer.node.must("publish", name, "--public", "--as", participant.key_name)
     writer.put(key, marker, PUBLIC, "done")
     for audience in [MEMBERS, *writer.groups()]:
-        key = f"urn:last:{participant}:{audience}"
-        marker = federation.new_marker(step, participant, key)
-        answer = publish(writer, step, key, marker, audience)
-        writer.check_accepted(answer, writer.can_put(key, audience))
-        writer.put(key, marker, audience, answer.outcome)
+        publish_new(writer, step, f"urn:last:{participant}:{audience}", audience)
