@@ -178,6 +178,10 @@ fc_add_test(robustness_more COMMAND ${here}/robustness/run 5-60 ${robustness} LA
             TIMEOUT 7200 COST 500)
 fc_add_test(robustness_broken COMMAND ${here}/robustness/self_test broken ${robustness}
             LABELS nightly COST 100)
+set(released ${PROJECT_BINARY_DIR}/released/fa2405e/fedcat)
+fc_add_test(robustness_fa2405e_fails COMMAND ${here}/robustness/self_test fa2405e
+            ${robustness} RELEASED=${released} LABELS nightly history COST 100)
+set_tests_properties(robustness_fa2405e_fails PROPERTIES FIXTURES_REQUIRED fa2405e)
 set(released ${PROJECT_BINARY_DIR}/released/0946ab1/fedcat)
 fc_add_test(robustness_0946ab1_fails COMMAND ${here}/robustness/self_test 0946ab1
             ${robustness} RELEASED=${released} LABELS nightly history COST 100)
