@@ -1,7 +1,5 @@
 #include "net/exchange/forks.h"
 
-#include "net/session/session.h"
-
 /* An item of `core->forks`. There is at most one for each participant. */
 struct fork {
     struct fc_hash participant;

@@ -8,7 +8,7 @@
 #ifndef FC_NET_EXCHANGE_FORKS_H
 #define FC_NET_EXCHANGE_FORKS_H
 
-#include "net/core/core.h"
+#include "net/session/session.h"
 
 /* Call it for a head that was refused with FC_E_DENIED. `key` is the key that must have signed. */
 void fc_forks_note(struct fc_core *core, const struct fc_record *record, const struct fc_head *head,

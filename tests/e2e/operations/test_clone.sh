@@ -23,16 +23,16 @@ start clone
 noticed_by=''
 is_noticed() {
     for noticed_by in shop clone; do
-        if signing_is $noticed_by cloned; then return 0; fi
+        if signing_is "$noticed_by" cloned; then return 0; fi
     done
     return 1
 }
 eventually 120 is_noticed
-eventually 60 has_condition $noticed_by node_cloned
-fc $noticed_by status >out
+eventually 60 has_condition "$noticed_by" node_cloned
+fc "$noticed_by" status >out
 said "another machine signs with this node's keys"
 
-if [ $noticed_by = shop ]; then stop clone; else stop shop; fi
-fc $noticed_by clock --confirm >out
+if [ "$noticed_by" = shop ]; then stop clone; else stop shop; fi
+fc "$noticed_by" clock --confirm >out
 said "^signing  *runs"
-reaches $noticed_by old
+reaches "$noticed_by" old

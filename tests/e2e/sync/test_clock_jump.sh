@@ -18,7 +18,7 @@ eventually 60 status_has hub '.checkpoint_agreed and .governance.next_settles_at
 token=$(fc hub token new web --any 2>/dev/null)
 own=$(fc hub status --json | jq -r .operator)
 # A node that trusts its clock gets as far as saying that it holds another head.
-receipt=/v1/participants/$(fc old status --json | jq -r .operator)/receipt?head=$own
+receipt="/v1/participants/$(fc old status --json | jq -r .operator)/receipt?head=$own"
 eventually 60 answers 409 hub "$receipt"
 
 expect_nothing_signed() { # a heartbeat, a checkpoint and the pin would be due by now
