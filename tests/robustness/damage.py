@@ -1,9 +1,11 @@
 """Operations that flip bits in the documents that a node stores."""
 
 import collections
+import mmap
 import re
 import shutil
 import signal
+import struct
 
 import feeds
 import writes
@@ -30,6 +32,16 @@ def held_by_all(nodes):
                               for node in nodes))
 
 
+def is_listed_in_page(data, offset):
+    """Whether an LMDB page lists a row at this offset of the file.
+
+    The free space of a page holds remains of earlier rows, which other rows overwrite in part. A
+    page's list starts at byte 16, and bytes 12 and 13 say where it ends."""
+    page = offset - offset % mmap.PAGESIZE
+    end = min(int.from_bytes(data[page + 12:page + 14], "little"), mmap.PAGESIZE)
+    return (offset - page,) in struct.iter_unpack("<H", data[page + 16:page + end - end % 2])
+
+
 def flip_bit(node, step, key):
     """Damages the key's document, also in stale pages. Returns whether it found a small one.
 
@@ -42,7 +54,7 @@ def flip_bit(node, step, key):
     with open(node.site.folder / node.home / "store/data.mdb", "r+b") as file:
         data = file.read()
         offsets = [it.start(2) + int.from_bytes(it[1], "little") * percent // 100
-                   for it in row.finditer(data)]
+                   for it in row.finditer(data) if is_listed_in_page(data, it.start())]
         for offset in offsets:
             node.site.note(f"# flip bit {bit} of byte {offset} in the store of {node}: {key}")
             file.seek(offset)
