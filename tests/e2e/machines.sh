@@ -38,7 +38,7 @@ version_of() { member "$1" "$2" .version; } # NODE OPERATOR
 FLIP_BIT=$(dirname "$HAND_SIGNED")/flip_bit.py
 # publish_large NODE NAME: a document that does not compress, for flip_bit to find
 publish_large() {
-    printf '{"id": "https://offers.example/%s", "filler": "%s"}' "$2" \
+    printf '{"id": "https://offers.example/%s", "description": "%s"}' "$2" \
         "$(head -c 60000 /dev/urandom | base64 -w0)" >"$SCRATCH/large.json"
     fc "$1" publish "$SCRATCH/large.json" >/dev/null 2>&1
 }

@@ -11,6 +11,7 @@
 #include "node/os/call_queue.h"
 #include "node/os/clock.h"
 #include "node/state/conditions/damage_mark.h"
+#include "store/maintenance/repair_steps.h"
 #include "store/maintenance/slow_check.h"
 #include "store/util/sorted_set.h"
 
@@ -43,6 +44,7 @@ struct fc_store_watch {
     struct fc_damage_findings known; /* from the last verification */
     size_t refetched_feeds;          /* that were repaired, and wait for a peer's copy */
     bool needs_verification, was_repair_refused;
+    bool has_stray_words; /* a damaged document was removed before it could be healed */
     /* A vague report waits for a verification, has led to the last one, and was unfounded. */
     bool is_suspected, was_suspected, was_false_alarm;
     uint64_t verified_us, verify_us; /* when the last one ended, and when the next may begin */
@@ -191,7 +193,7 @@ static void update_conditions(struct fc_store_watch *watch, uint64_t now_us)
     const struct fc_log *log = watch->setup.log;
     if (is_damaged(watch))
         post_damage(watch, now_us);
-    else
+    else if (!watch->has_stray_words)
         fc_board_withdraw(log->board, FC_CONDITION_STORE_DAMAGED, NULL);
 
     if (watch->has_healed) {
@@ -217,11 +219,24 @@ static void update_mark(struct fc_store_watch *watch)
     watch->is_marked = fc_damage_mark_is_set(home);
 }
 
+/* The index finds the words of a removed document by reading it again, so it keeps some of a
+ * damaged one. It does that later, and until then a verification would find nothing. */
+static void blame_index(struct fc_store_watch *watch)
+{
+    if (!watch->has_stray_words || watch->job == JOB_ALL || is_damaged(watch))
+        return;
+    fc_damage_findings_add(
+        &watch->known, &(struct fc_damage){.kind = FC_DAMAGE_IN_INDEX, .text = FC_DAMAGE_INDEX});
+    watch->has_stray_words = false;
+    watch->needs_verification = false; /* the repair starts one */
+}
+
 /* Notices what has been healed since the last review. */
 static void review(struct fc_store_watch *watch, uint64_t now_us)
 {
     struct fc_replica *replica = watch->setup.service->replica;
-    const size_t resolved = fc_damaged_documents_review(replica);
+    const struct fc_damage_review documents = fc_damaged_documents_review(replica);
+    const size_t resolved = documents.healed + documents.removed;
     const size_t refetched = watch->refetched_feeds > 0 ? count_refetched_feeds(watch) : 0;
     if (resolved > 0) {
         fc_log_say(watch->setup.log, FC_LOG_INFO, "%zu damaged document%s healed or gone", resolved,
@@ -234,6 +249,8 @@ static void review(struct fc_store_watch *watch, uint64_t now_us)
         fc_damage_findings_finish(&watch->known); /* they were effects, or will be found again */
         watch->needs_verification = true;
     }
+    watch->has_stray_words = watch->has_stray_words || documents.removed > 0;
+    blame_index(watch);
     /* Damage that had to stay may have been overwritten since, as a feed's last head is. */
     if (is_damaged(watch) && watch->job != JOB_ALL && now_us >= watch->verified_us + (6 * hour_us))
         watch->needs_verification = true;

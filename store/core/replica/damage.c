@@ -96,26 +96,31 @@ enum fc_err fc_damaged_documents_add(struct fc_replica *replica, const struct fc
     return err;
 }
 
-size_t fc_damaged_documents_review(struct fc_replica *replica)
+struct fc_damage_review fc_damaged_documents_review(struct fc_replica *replica)
 {
     /* The others are read in turn, in case a sync or a repair has healed them. */
     enum { READ_PER_REVIEW = 8 };
     const size_t count = fc_damaged_documents_count(replica);
+    struct fc_damage_review review = {0};
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
         struct listed_document item = *item_at(replica, i);
         struct fc_entry entry;
         const bool is_read =
             item.is_replaced || (i + replica->damaged_reviews) % count < READ_PER_REVIEW;
-        if (!find_entry(replica, &item.id, is_read, &entry) ||
-            !fc_hash_eq(&entry.commitment, &item.commitment))
-            continue;
-        item.is_replaced = false;
-        *item_at(replica, kept++) = item;
+        if (!find_entry(replica, &item.id, false, &entry) ||
+            !fc_hash_eq(&entry.commitment, &item.commitment)) {
+            review.removed++;
+        } else if (is_read && !find_entry(replica, &item.id, true, &entry)) {
+            review.healed++;
+        } else {
+            item.is_replaced = false;
+            *item_at(replica, kept++) = item;
+        }
     }
     replica->damaged_reviews += READ_PER_REVIEW;
     replica->damaged.len = kept * sizeof(struct listed_document);
-    return count - kept;
+    return review;
 }
 
 uint32_t fc_damaged_documents_wanted(struct fc_replica *replica, struct fc_want *out, uint32_t max)

@@ -39,9 +39,13 @@ FC_MUST_USE enum fc_err fc_damaged_documents_add(struct fc_replica *replica,
 size_t fc_damaged_documents_count(const struct fc_replica *replica);
 struct fc_entry_id fc_damaged_documents_at(const struct fc_replica *replica, size_t index);
 
-/* Takes the documents off the list that were replaced by a good copy, or whose entries have been
- * changed, deleted or taken down. Returns their number. Call it outside a transaction. */
-size_t fc_damaged_documents_review(struct fc_replica *replica);
+struct fc_damage_review {
+    size_t healed;  /* they were replaced by a good copy */
+    size_t removed; /* their entries have been changed, deleted or taken down */
+};
+
+/* Takes these documents off the list. Call it outside a transaction. */
+struct fc_damage_review fc_damaged_documents_review(struct fc_replica *replica);
 
 /* -- for content.c ----------------------------------------------------------------------------- */
 

@@ -74,9 +74,14 @@ eventually 60 has hub row-to-damage
 echo "the entry is deleted while it is damaged"
 stop old
 damage
+set_option hub verify_every never
 start hub
+reader_gets 503
 eventually 60 has_condition hub store_damaged
 fc old delete https://offers.example/large >/dev/null 2>&1
 start old
 expect_healed
 reader_gets 404
+# The index cannot tell from a damaged document which words to remove. Erasing makes it try.
+fc hub erase >out 2>&1 || fail "$(cat out)"
+fc hub verify >out 2>&1 || fail "$(cat out)"

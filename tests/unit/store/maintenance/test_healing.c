@@ -156,10 +156,10 @@ static void only_a_matching_copy_heals(void **state)
     struct fc_content forged = copy;
     forged.salt[0] ^= 1;
     assert_int_equal(offer_copy(test, &forged), FC_E_SIGNATURE);
-    assert_int_equal(fc_damaged_documents_review(test->b.replica), 0);
+    assert_int_equal(fc_damaged_documents_review(test->b.replica).healed, 0);
 
     assert_ok(offer_copy(test, &copy));
-    assert_int_equal(fc_damaged_documents_review(test->b.replica), 1);
+    assert_int_equal(fc_damaged_documents_review(test->b.replica).healed, 1);
     assert_int_equal(count_wanted(test), 0);
     fc_test_expect(&test->b, &test->acme.id, "urn:7", document);
     fc_test_expect_equal(&test->a, &test->b);
@@ -174,7 +174,7 @@ static void a_copy_whose_transaction_was_aborted_is_fetched_again(void **state)
     assert_ok(fc_replica_begin(test->b.replica));
     assert_ok(fc_replica_put_content(test->b.replica, &test->acme.id, &copy));
     fc_replica_abort(test->b.replica);
-    assert_int_equal(fc_damaged_documents_review(test->b.replica), 0);
+    assert_int_equal(fc_damaged_documents_review(test->b.replica).healed, 0);
     assert_int_equal(count_wanted(test), 1);
     fc_buf_finish(&hold);
 }
@@ -186,7 +186,7 @@ static void expect_copy_refused(struct fc_test_case *test, const struct fc_conte
     assert_int_equal(count_wanted(test), 0);
     assert_int_not_equal(offer_copy(test, copy), FC_OK);
     fc_test_expect(&test->b, &test->acme.id, "urn:7", expected);
-    assert_int_equal(fc_damaged_documents_review(test->b.replica), 1);
+    assert_int_equal(fc_damaged_documents_review(test->b.replica).removed, 1);
     assert_int_equal(fc_test_verify(&test->b, false), 0);
 }
 
