@@ -7,10 +7,12 @@
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
+#include <stdatomic.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -90,17 +92,24 @@ static void flood_strangers(const char *endpoint, const struct fc_key *server, u
     zmq_ctx_term(context);
 }
 
-static void flood_main(const char *endpoint, const struct fc_key *server)
+/* On a busy machine a newcomer needs longer than one round takes, so the flood goes on until
+ * `may_stop`. */
+static void flood_main(const char *endpoint, const struct fc_key *server,
+                       const atomic_bool *may_stop)
 {
     static const char garbage[] = "GET / HTTP/1.1\r\nHost: catalogue.example\r\n\r\n";
     struct flood flood = {.to = {.sin_family = AF_INET}};
+    const pid_t parent = getppid();
     struct rlimit limit;
     getrlimit(RLIMIT_NOFILE, &limit);
     limit.rlim_cur = limit.rlim_max < 4096 ? limit.rlim_max : 4096;
     setrlimit(RLIMIT_NOFILE, &limit);
     flood.to.sin_port = htons((uint16_t)atoi(strrchr(endpoint, ':') + 1));
     flood.to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    for (uint32_t i = 0; i < SILENT; i++) {
+    for (uint32_t turn = 0; turn < SILENT || !*may_stop; turn++) {
+        const uint32_t i = turn % SILENT;
+        if (getppid() != parent)
+            _exit(1);
         flood_connect(&flood, NULL, 0);
         if (i < GARBAGE)
             flood_connect(&flood, garbage, sizeof garbage - 1);
@@ -219,9 +228,12 @@ static void outsiders_cost_little_and_members_get_through(void **state)
     struct target target;
     int tell;
     (void)state;
+    atomic_bool *may_stop =
+        mmap(NULL, sizeof *may_stop, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    assert_true(may_stop != MAP_FAILED);
     pid_t child = fork_early(&tell, &target);
     if (child == 0)
-        flood_main(target.endpoint, &target.server);
+        flood_main(target.endpoint, &target.server, may_stop);
     link_pair_start(&pair, (struct fc_transport_config){0});
     link_node_name(&newcomer, 3);
     link_node_admit(&pair.a, &newcomer);
@@ -246,6 +258,7 @@ static void outsiders_cost_little_and_members_get_through(void **state)
             watch.fds_max = fds > watch.fds_max ? fds : watch.fds_max;
         }
         link_node_rest(nodes, 3, 20);
+        *may_stop = watch.heard >= 3;
         flooding = waitpid(child, NULL, WNOHANG) == 0;
     }
     uint64_t took_ms = link_now_ms() - begin;
@@ -262,12 +275,13 @@ static void outsiders_cost_little_and_members_get_through(void **state)
         link_node_rest(nodes, 3, 20);
     }
     fc_transport_get_stats(pair.a.transport, &stats);
-    print_message("%d connections in %llu ms: RSS %ld KiB -> %ld KiB at most, %u descriptors at "
-                  "most; %llu keys refused; newcomer: %u dials, %u up, %u heard; member: %u of "
-                  "%u messages\n",
-                  SILENT + GARBAGE + HALFWAY + STRANGERS, (unsigned long long)took_ms,
-                  watch.rss_start, watch.rss_max, watch.fds_max, (unsigned long long)stats.refused,
-                  watch.dials, watch.joined, watch.heard, old_member_heard, old_member_said);
+    print_message(
+        "%d or more connections in %llu ms: RSS %ld KiB -> %ld KiB at most, %u descriptors at "
+        "most; %llu keys refused; newcomer: %u dials, %u up, %u heard; member: %u of "
+        "%u messages\n",
+        SILENT + GARBAGE + HALFWAY + STRANGERS, (unsigned long long)took_ms, watch.rss_start,
+        watch.rss_max, watch.fds_max, (unsigned long long)stats.refused, watch.dials, watch.joined,
+        watch.heard, old_member_heard, old_member_said);
     assert_false(flooding);
     assert_true(watch.rss_max - watch.rss_start < GROWTH_MAX_KIB);
     assert_true(watch.fds_max < 3000);
@@ -487,7 +501,8 @@ static void a_long_handshake_is_cut_off(void **state)
 {
     (void)state;
     enum { CONNECTIONS = 20, ANNOUNCED = 4 << 20, SENT = 8 * 1024 };
-    static uint8_t bytes[SENT] = {0xff, 0, 0, 0, 0, 0, 0, 0, 1, 0x7f, 3, 1, 'C', 'U', 'R', 'V', 'E'};
+    static uint8_t bytes[SENT] = {0xff, 0, 0, 0,   0,   0,   0,   0,  1,
+                                  0x7f, 3, 1, 'C', 'U', 'R', 'V', 'E'};
     struct flood flood = {.to = {.sin_family = AF_INET}};
     struct link_pair pair;
     bytes[64] = 6; /* a long command */
