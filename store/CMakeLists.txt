@@ -63,7 +63,7 @@ fc_compile_tables(util/text/audience_words.c audience_words)
 fc_compile_tables(util/text/iso639.c iso639)
 fc_compile_tables(util/text/theme.c themes)
 fc_compile_tables(util/text/value_name.c language_names kind_names)
-fc_compile_tables(model/document/country.c countries)
+fc_compile_tables(model/document/country.c countries country_numbers)
 fc_compile_tables(model/codes/gazetteer.c places place_ranges regions)
 
 # The tables of model/vocabulary/ are compiled into one hash table.
@@ -99,7 +99,7 @@ add_dependencies(fc-concepts fc-codes) # or parallel make would write their shar
 set(codes ${CMAKE_CURRENT_BINARY_DIR}/codes.table.h)
 add_custom_command(OUTPUT ${codes} COMMAND fc-codes ${codes} ${CMAKE_CURRENT_SOURCE_DIR}/model/codes/lists
                    DEPENDS fc-codes ${code_lists} COMMENT "Compiling the code lists")
-set_source_files_properties(model/codes/codes.c PROPERTIES OBJECT_DEPENDS ${codes}
+set_source_files_properties(model/codes/phrases.c PROPERTIES OBJECT_DEPENDS ${codes}
                             COMPILE_DEFINITIONS "FC_CODES_TABLE=\"${codes}\"")
 
 add_folders(fc_search search)

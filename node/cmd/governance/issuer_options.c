@@ -9,6 +9,7 @@
 #include "node/formats/vc_jwt/did.h"
 #include "node/formats/vc_jwt/public_keys.h"
 #include "node/governance/governance.h"
+#include "store/model/codes/schemes.h"
 #include "store/util/os/file.h"
 #include "store/util/text.h"
 #include "store/util/text_encoding.h"
@@ -93,7 +94,7 @@ void fc_issuer_edit_check(struct fc_issuer_edit *edit, char *const *words, int c
 
 static enum fc_exit add_scheme(struct fc_cli *cli, struct fc_span text, struct fc_issuer *issuer)
 {
-    const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
+    const struct fc_code *scheme = fc_scheme_find_exact(text);
     if (!scheme) {
         fc_cli_warn(cli,
                     "unknown scheme \"%.*s\": give one such as gaia-x-l2, iso-27001, secnumcloud, "

@@ -1,6 +1,7 @@
 #include "node/control/render/attestations.h"
 
 #include "store/core/record/entry.h"
+#include "store/model/codes/schemes.h"
 
 static void put_text(struct fc_json *json, const char *key, const char *text)
 {

@@ -5,6 +5,7 @@
 #include "node/control/render/attestations.h"
 #include "node/control/render/citation.h"
 #include "node/control/render/description.h"
+#include "store/model/codes/schemes.h"
 
 struct writer {
     struct fc_json *json;

@@ -5,6 +5,7 @@
 
 #include "node/state/home/certificate_expiry.h"
 #include "store/core/record/entry.h"
+#include "store/model/codes/schemes.h"
 #include "store/util/date.h"
 
 /* -- why an attestation does not count --------------------------------------------------------- */

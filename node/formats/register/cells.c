@@ -6,6 +6,7 @@
 
 #include "node/formats/register/internal.h"
 #include "node/formats/sheet/reading.h"
+#include "store/model/codes/schemes.h"
 #include "store/util/ascii.h"
 #include "store/util/limits.h"
 #include "store/util/url.h"
@@ -82,6 +83,11 @@ static const struct fc_code *read_scheme(const struct fc_register_sheet *sheet,
                                  "\"%.80s\" is not a known scheme: write one name or code, such as "
                                  "SecNumCloud or iso-27001",
                                  text);
+    else if (text && !fc_scheme_find_exact(fc_span_str(text)))
+        fc_register_sheet_report(sheet, at, FC_REGISTER_WARNING, "unknown_value",
+                                 "the edition or level in \"%.80s\" is not listed, so the row "
+                                 "counts as %s",
+                                 text, scheme->name);
     if (scheme && wanted && !fc_register_sheet_covers(wanted, scheme))
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "conflict",
                                  "the row is for %s, but --scheme says %s: omit the option",

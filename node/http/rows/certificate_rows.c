@@ -17,6 +17,7 @@
 
 #include "node/control/render/dataset_files.h"
 #include "node/http/rows/builder.h"
+#include "store/model/codes/schemes.h"
 #include "store/model/document/text.h"
 #include "store/util/date.h"
 
@@ -158,7 +159,7 @@ static bool is_covered(const struct fc_row_builder *builder, const struct fc_cod
     for (uint32_t i = 0; scheme && i < attestations.count; i++) {
         const struct fc_attestation *attestation = &attestations.items[i];
         if (standing_of(builder, attestation) == standing &&
-            (attestation->scheme == scheme || fc_code_is_in_family(attestation->scheme, scheme)))
+            fc_scheme_satisfies(attestation->scheme, scheme))
             return true;
     }
     return false;

@@ -2,6 +2,7 @@
 
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/pieces.h"
+#include "store/model/codes/schemes.h"
 #include "store/util/append.h"
 #include "store/util/json/base64.h"
 #include "store/util/text.h"
@@ -38,8 +39,9 @@ static bool lists_scheme(const struct fc_issuer *issuer, const char *code)
 
 bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *scheme)
 {
-    for (; scheme; scheme = fc_code_broader(FC_CODES_SCHEME, scheme))
-        if (lists_scheme(issuer, scheme->code))
+    const struct fc_scheme_matches matches = fc_scheme_matches(scheme);
+    for (size_t i = 0; i < matches.count; i++)
+        if (lists_scheme(issuer, matches.items[i]->code))
             return true;
     return false;
 }

@@ -2,6 +2,7 @@
  * a start and an exclusive end in 32-bit Unix seconds. */
 #include "store/derived/offers/periods.h"
 #include "store/kv/core/scan.h"
+#include "store/model/codes/schemes.h"
 
 enum { PAGE_BITS = 9, PERIOD_BYTES = 8 };
 
@@ -48,8 +49,9 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
                     attestation->until_ms > 0 ? seconds_of(attestation->until_ms) : UINT32_MAX);
         /* File the period under the scheme and under each broader one. Adding an empty span deletes
          * the document's record. */
-        for (const struct fc_code *code = attestation->scheme; code;
-             code = fc_code_broader(FC_CODES_SCHEME, code)) {
+        const struct fc_scheme_matches matches = fc_scheme_matches(attestation->scheme);
+        for (size_t k = 0; k < matches.count; k++) {
+            const struct fc_code *code = matches.items[k];
             const struct fc_page_table table =
                 table_of(attestation->kind == FC_ATTESTATION_PROVIDER,
                          code == fc_code_without_edition(attestation->scheme), code);

@@ -1,5 +1,6 @@
 #include "store/derived/offers/register_row.h"
 
+#include "store/model/codes/schemes.h"
 #include "store/util/append.h"
 #include "store/util/date.h"
 #include "store/util/json/view_load.h"
@@ -28,12 +29,24 @@ static void write_name(const struct fc_register_row *row, struct fc_buf *out)
     fc_buf_finish(&name);
 }
 
+/* Release 0.5 knows the levels of these families. It would refuse a row with another level in its
+ * category, so that goes into a member which it ignores. */
+static void write_scheme(const struct fc_code *scheme, struct fc_buf *out)
+{
+    static const char *const released[] = {"ens", "cyber-essentials", "eucs", "soc-1", "soc-2",
+                                           NULL};
+    const bool is_split =
+        fc_scheme_level(scheme) && fc_span_index(fc_span_str(scheme->family), released) < 0;
+    write_member(out, "category", is_split ? fc_scheme_without_level(scheme)->code : scheme->code);
+    write_member(out, "level", is_split ? fc_scheme_level(scheme) : NULL);
+}
+
 void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out)
 {
     fc_buf_text(out, "{\"@context\":\"https://schema.org/\",\"@type\":\"Certification\"");
     write_member(out, "@id", row->key);
     write_name(row, out);
-    write_member(out, "category", row->scheme->code);
+    write_scheme(row->scheme, out);
     write_member(out, "alternateName", row->service);
     write_member(out, "description", row->scope);
     write_member(out, "certificationIdentification", row->number);
@@ -100,12 +113,21 @@ static enum fc_err read_offers(const struct fc_json_view *list, struct fc_arena 
     return FC_OK;
 }
 
+/* A level that this release does not know leaves the category. */
+static const struct fc_code *read_scheme(const struct fc_json_view *root)
+{
+    const char *code = fc_json_view_text(fc_json_view_get(root, "category"));
+    const char *level = fc_json_view_text(fc_json_view_get(root, "level"));
+    const struct fc_code *scheme = code ? fc_code_find(FC_CODES_SCHEME, fc_span_str(code)) : NULL;
+    const struct fc_code *with_level = scheme && level ? fc_scheme_with_level(scheme, level) : NULL;
+    return with_level ? with_level : scheme;
+}
+
 static bool read_fields(const struct fc_json_view *root, struct fc_register_row *out)
 {
     const struct fc_json_view *holder = fc_json_view_get(root, "about");
     const struct fc_json_view *status = fc_json_view_get(root, "certificationStatus");
-    const char *code = fc_json_view_text(fc_json_view_get(root, "category"));
-    out->scheme = code ? fc_code_find(FC_CODES_SCHEME, fc_span_str(code)) : NULL;
+    out->scheme = read_scheme(root);
     out->withdrawn = !fc_json_view_is(status, ACTIVE);
     return out->scheme && fc_json_view_is(fc_json_view_get(root, "@type"), "Certification") &&
            read_text(root, "@id", &out->key) && out->key &&

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "store/index/analyser/filter_terms.h"
+#include "store/model/codes/schemes.h"
 #include "store/util/pack.h"
 
 struct validity_period {
@@ -38,8 +39,9 @@ static void add_listed_scheme(struct fc_analyser *analyser, struct fc_buf *perio
                               const struct fc_desc_certificate *certificate, bool certifies)
 {
     const struct fc_code *counted_code = fc_code_without_edition(certificate->scheme);
-    for (const struct fc_code *code = certificate->scheme; code;
-         code = fc_code_broader(FC_CODES_SCHEME, code)) {
+    const struct fc_scheme_matches matches = fc_scheme_matches(certificate->scheme);
+    for (size_t i = 0; i < matches.count; i++) {
+        const struct fc_code *code = matches.items[i];
         const struct fc_span name = fc_span_str(code->code);
         fc_terms_add_filter(analyser, FC_FACET_LABEL, name);
         if (!certifies)

@@ -14,10 +14,11 @@ enum fc_code_list {
     FC_CODES_LEGISLATION,  /* EU acts by year and number: "2023/138" */
     FC_CODES_HVD_CATEGORY, /* high-value datasets: "geospatial", "mobility", ... */
     FC_CODES_LICENSE_WORD, /* words in terms of use, for fc_license_mentions_add */
-    FC_CODES_SCHEME,       /* certification schemes, and their editions: "iso-27001:2022" */
+    FC_CODES_SCHEME,       /* certification schemes (schemes.h): "iso-27001:2022" */
     FC_CODES_CATEGORY,     /* service categories: "object-storage" */
     FC_CODES_LIFECYCLE,    /* statuses of offers that are not current: "withdrawn" */
     FC_CODES_PRICE_TERM,   /* periods, units and types of prices: "month", "GB", "once" */
+    FC_CODES_STATUS,       /* other statuses: "current", "unavailable" and "unknown" */
 };
 
 /* An item of a code list. Codes are static, so they can be compared by address. */
@@ -39,10 +40,6 @@ bool fc_code_is_in_family(const struct fc_code *code, const struct fc_code *broa
 
 /* Returns the code of the code's family, or NULL if it has none. */
 const struct fc_code *fc_code_broader(enum fc_code_list list, const struct fc_code *code);
-
-/* Returns the certification scheme without its edition: "iso-27001" for "iso-27001:2022". A code
- * that has no edition is returned as it is. */
-const struct fc_code *fc_code_without_edition(const struct fc_code *scheme);
 
 /* Iterates over all codes of a list, in the order of its file. `*position` starts at 0. */
 const struct fc_code *fc_code_each(enum fc_code_list list, size_t *position);

@@ -19,7 +19,8 @@ static const char *const files[] = {
     [FC_CODES_ACCESS] = "access",       [FC_CODES_LEGISLATION] = "legislation",
     [FC_CODES_HVD_CATEGORY] = "hvd",    [FC_CODES_LICENSE_WORD] = "license_words",
     [FC_CODES_SCHEME] = "schemes",      [FC_CODES_CATEGORY] = "categories",
-    [FC_CODES_LIFECYCLE] = "lifecycle", [FC_CODES_PRICE_TERM] = "price_terms"};
+    [FC_CODES_LIFECYCLE] = "lifecycle", [FC_CODES_PRICE_TERM] = "price_terms",
+    [FC_CODES_STATUS] = "statuses"};
 
 enum { LINE_BYTES = 512 };
 enum column { CODE, NAME, IRI, FAMILY, OPEN, COLUMNS };
@@ -131,7 +132,8 @@ static void read_line(struct compiler *compiler, char *line)
     static const char *const roles[] = {[FC_CODE_FILLER] = "@filler",
                                         [FC_CODE_VERSION] = "@version",
                                         [FC_CODE_PORT] = "@port",
-                                        [FC_CODE_ELEMENT] = "@element"};
+                                        [FC_CODE_ELEMENT] = "@element",
+                                        [FC_CODE_LEVEL] = "@level"};
     const char *columns[COLUMNS];
     enum fc_code_role role = FC_CODE_VALUE;
     if (strncmp(line, "@base ", 6) == 0) {
@@ -145,7 +147,7 @@ static void read_line(struct compiler *compiler, char *line)
         if (!select_row(compiler, code))
             report_error(compiler, fc_span_str(code), "no earlier row has this code");
     } else if (line[0] != ' ') {
-        for (int i = FC_CODE_FILLER; i <= FC_CODE_ELEMENT; i++) {
+        for (int i = FC_CODE_FILLER; i <= FC_CODE_LEVEL; i++) {
             if (strncmp(line, roles[i], strlen(roles[i])) == 0) {
                 role = (enum fc_code_role)i;
                 line += strlen(roles[i]);

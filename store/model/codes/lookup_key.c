@@ -83,3 +83,41 @@ bool fc_code_key_make(struct fc_span text, struct fc_code_key *key)
     key->text[key->len] = 0;
     return key->len > 0;
 }
+
+/* Returns the length of the separator or harmless mark at the start of the text, or 0. */
+static size_t separator_len(struct fc_span text)
+{
+    static const char *const marks[] = {"\u00a0", "\u202f", "\u2009", "\u00ad", "‐",  "‑",     "–",
+                                        "—",      "®",      "™",      "’",      "„",  "“",     "”",
+                                        "«",      "»",      "✓",      "✔",      "✅", "\ufe0f"};
+    if (text.data[0] <= ' ' || strchr("-_./:,;()#&+'\"", text.data[0]))
+        return 1;
+    for (size_t i = 0; text.data[0] >= 0x80 && i < sizeof marks / sizeof marks[0]; i++)
+        if (fc_ascii_begins(text, marks[i]))
+            return strlen(marks[i]);
+    return 0;
+}
+
+static bool are_separators(struct fc_span text)
+{
+    for (size_t len; text.len > 0; text = fc_span_from(text, len))
+        if ((len = separator_len(text)) == 0)
+            return false;
+    return true;
+}
+
+bool fc_code_has_sign(struct fc_span text)
+{
+    static const char *const dashes[] = {"-", "–", "—"};
+    struct fc_word_reader reader = {text, 0};
+    struct fc_word word;
+    size_t end = 0;
+    for (; fc_word_next(&reader, &word); end = word.end)
+        if (word.at > end && !are_separators(fc_span(text.data + end, word.at - end)))
+            return true;
+    const struct fc_span rest = fc_span_from(text, end);
+    for (size_t i = 0; i < sizeof dashes / sizeof dashes[0]; i++)
+        if (memmem(rest.data, rest.len, dashes[i], strlen(dashes[i])))
+            return true;
+    return !are_separators(rest);
+}

@@ -15,6 +15,7 @@ enum fc_code_role {
     FC_CODE_VERSION, /* a licence's version or a scheme's edition: "4.0" */
     FC_CODE_PORT,    /* a licence's national adaptation: "DE" */
     FC_CODE_ELEMENT, /* of Creative Commons: CC, BY, NC, ND or SA */
+    FC_CODE_LEVEL,   /* of a certification scheme: "type-2" */
 };
 
 struct fc_code_row {
@@ -49,5 +50,9 @@ struct fc_code_key {
 /* Makes the key of a text, dropping a URL's scheme and "www.". Returns false if the text has no
  * words or is too long. */
 bool fc_code_key_make(struct fc_span text, struct fc_code_key *key);
+
+/* Whether the text has a sign that may qualify it, such as "?", "*", "✗" or a trailing dash. A key
+ * drops signs. */
+bool fc_code_has_sign(struct fc_span text);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "store/derived/rules/verdict.h"
 #include "store/index/analyser/filter_values.h"
+#include "store/model/codes/schemes.h"
 #include "store/model/document/country.h"
 #include "store/model/document/country_set.h"
 #include "store/search/parse/fields.h"
@@ -144,7 +145,9 @@ static bool facet_value(enum fc_facet facet, struct fc_span value, struct fc_spa
         return name != NULL;
     }
     if (facet == FC_FACET_ATTESTED || facet == FC_FACET_PROVIDER_ATTESTED)
-        return fc_code_find(FC_CODES_SCHEME, value) != NULL;
+        return fc_scheme_find_exact(value) != NULL;
+    if (facet == FC_FACET_CERTIFIED)
+        return fc_scheme_find_exact(value) || !fc_code_find(FC_CODES_SCHEME, value);
     if (facet == FC_FACET_PRICE && fc_range_price_read(value, &range))
         return true;
     if (facet == FC_FACET_LICENSE)
@@ -196,6 +199,7 @@ static const struct {
     [FC_QUERY_PRICE] = {"free, paid, on-request, <9.99EUR, 10..50CHF, <10EUR/month",
                         "free, paid, on-request, or a range in one currency such as <9.99EUR, "
                         "10..50CHF or <10EUR/month (or /hour, /year, /GB-month)"},
+    [FC_QUERY_CERTIFIED] = {NULL, "a scheme with a listed edition or level, or with none"},
     [FC_QUERY_MODIFIED] = DATES,
     [FC_QUERY_ISSUED] = DATES,
     [FC_QUERY_TIME] = DATES,

@@ -3,6 +3,7 @@
  * computed from stored periods of validity (store/derived/offers/periods.h). The result's
  * `next_change_ms` records when the next of those periods starts or ends. */
 #include "store/derived/offers/periods.h"
+#include "store/model/codes/schemes.h"
 #include "store/search/run/priv.h"
 
 /* Reads how many offers of one replica are yet to be checked for attestations, and whether there
@@ -50,12 +51,12 @@ static struct fc_periods_query make_periods_query(struct fc_search_run *run, enu
 }
 
 /* Adds to `docs` the documents that are attested now for the scheme that `text` names. An unknown
- * scheme matches nothing. */
+ * scheme, edition or level matches nothing. */
 enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                             struct fc_docs *docs)
 {
     const struct fc_periods_query query = make_periods_query(run, facet);
-    const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
+    const struct fc_code *scheme = fc_scheme_find_exact(text);
     if (!scheme)
         return FC_OK;
     return fc_periods_find_attested(&query, scheme, docs);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
+#include "store/model/codes/schemes.h"
 #include "store/search/parse/ranges.h"
 #include "store/search/run/priv.h"
 
@@ -16,7 +17,7 @@
 enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc_span text,
                                 struct fc_docs *docs)
 {
-    const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
+    const struct fc_code *scheme = fc_scheme_find_exact(text);
     if (!scheme)
         return FC_OK;
     const enum fc_err err =
@@ -26,10 +27,14 @@ enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc_span text,
     return fc_run_attested(run, FC_FACET_ATTESTED, text, docs);
 }
 
-/* Adds the documents with a valid certificate of this name, whether claimed or attested. */
+/* Adds the documents with a valid certificate of this name, whether claimed or attested. An edition
+ * or level that is not listed matches nothing. */
 static enum fc_err add_certified(struct fc_search_run *run, struct fc_span text,
                                  struct fc_docs *docs)
 {
+    const struct fc_scheme_name scheme = fc_scheme_read(text);
+    if (scheme.code && !scheme.is_exact)
+        return FC_OK;
     struct fc_docs *valid = fc_docs_create();
     if (!valid)
         return FC_E_NOMEM;

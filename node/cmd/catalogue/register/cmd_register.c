@@ -9,6 +9,7 @@
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/register/internal.h"
 #include "node/control/cli/faults.h"
+#include "store/model/codes/schemes.h"
 
 /* The subcommands. The tables `verbs` and `forms` follow this order. */
 enum verb { IMPORT, WITHDRAW, LIST };

@@ -4,6 +4,7 @@
 
 #include "node/control/rpc/message.h"
 #include "node/state/home/certificate_expiry.h"
+#include "store/model/codes/schemes.h"
 
 /* One call scans SLICE_OFFERS offers. A participant counts as PARTICIPANT_COST offers. */
 enum { SLICE_OFFERS = 4096, PARTICIPANT_COST = 32 };
