@@ -122,7 +122,8 @@ static enum fc_err require_listed(struct label_check *check,
 }
 
 /* Applies require_listed to each linked entry that adds statements to the offer. The job's
- * supplement lists the linked entries. */
+ * supplement lists the linked entries. Secondary ones are exempt, because release 0.5 does not
+ * follow their links and would attest more. */
 static enum fc_err require_linked_listed(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;
@@ -132,7 +133,7 @@ static enum fc_err require_linked_listed(struct label_check *check)
     while (err == FC_OK && check->result.problem == FC_PROBLEM_NONE &&
            fc_supplement_next(&rest, &entry)) {
         struct fc_signed_credentials credentials;
-        if (entry.statements.len == 0)
+        if (entry.statements.len == 0 || entry.is_secondary)
             continue;
         const char *iri = fc_arena_copy(attester->arena, entry.iri);
         const char *key = fc_arena_copy(attester->arena, entry.key);

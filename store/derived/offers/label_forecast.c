@@ -194,8 +194,8 @@ static bool find_edit(const struct effects *effects, struct fc_forecast_loss *lo
     }
     while (fc_supplement_next(&rest, &linked)) {
         const struct fc_hash hash = fc_key_hash(linked.key);
-        if (linked.statements.len > 0 && has_hash(&effects->edited, &hash) &&
-            !has_hash(&effects->deleted, &hash)) {
+        if (linked.statements.len > 0 && !linked.is_secondary &&
+            has_hash(&effects->edited, &hash) && !has_hash(&effects->deleted, &hash)) {
             loss->cause = FC_LOSS_LINKED;
             loss->entry = linked.key;
             return true;

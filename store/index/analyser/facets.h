@@ -108,7 +108,7 @@ struct fc_facet_definition {
       .number = 21, .form = FC_FACET_AS_SET, .strict = true)                                       \
     X(CERTIFIED, "certified", "",                                                                  \
       "a certificate, claimed or attested, that has not ended: a scheme such as `iso-27001` or "   \
-      "`secnumcloud`, an edition (`iso-27001:2022`), or the name of an unlisted scheme",           \
+      "`secnumcloud`, an edition or level (`c5:2020:type-2`), or an unlisted scheme's name",       \
       .number = 22, CODES(SCHEME), .strict = true)                                                 \
     X(EXIT, "exit", "", "`stated`: it gives terms for leaving, such as how data is exported",      \
       .number = 23, .values = "stated")                                                            \
@@ -119,8 +119,10 @@ struct fc_facet_definition {
                 "backup, security, ...")                                                           \
     X(LIFECYCLE, "lifecycle", "",                                                                  \
       "what an offer's own document says: `retired`, `withdrawn`, `obsolete`, `deprecated` or "    \
-      "`discontinued`, else `current`",                                                            \
-      .number = 25, .values = "current, retired, withdrawn, obsolete, deprecated, discontinued")   \
+      "`discontinued`; for a service also `unavailable` or `unknown`; else `current`",             \
+      .number = 25,                                                                                \
+      .values = "current, retired, withdrawn, obsolete, deprecated, discontinued, unavailable, "   \
+                "unknown")                                                                         \
     X(PRICE, "price", "",                                                                          \
       "`free`, `paid`, `on-request`, or a range such as `<100EUR`, `10..50CHF` or `<10EUR/month`", \
       .number = 16, .values = "free, paid, on-request")                                            \

@@ -87,34 +87,23 @@ static void add_covered_place(struct fc_analyser *analyser, const struct fc_desc
 
 /* -- sets of countries ------------------------------------------------------------------------- */
 
-/* Adds the terms for the filter `hosting-only` or `jurisdiction-only`. All of the entry's countries
- * must be known. The entry is counted under each single country or group that contains them all:
- * {DE} under DE, EU and EEA, but {DE, NO} only under EEA.
- *
- * The callers keep their country codes in arrays of different types. `items` therefore points to
- * the first code's `const char *`, and each of the others lies `stride` bytes further on. */
-static void add_country_set(struct fc_analyser *analyser, enum fc_facet facet, const void *items,
-                            size_t stride, uint32_t count)
+/* Adds the terms for the filter `hosting-only` or `jurisdiction-only`. The entry is counted under
+ * each single country or group that contains all its countries: {DE} under DE, EU and EEA, but
+ * {DE, NO} only under EEA. */
+static void add_country_set(struct fc_analyser *analyser, enum fc_facet facet,
+                            struct fc_desc_strings codes)
 {
-    const char *const first = count > 0 ? *(const char *const *)items : NULL;
-    const char *supersets[] = {first, "EU", "EEA"}; /* each becomes NULL once ruled out */
-    for (uint32_t i = 0; i < count; i++) {
-        const char *code = *(const char *const *)((const char *)items + (i * stride));
-        if (!code) /* not expected, because the set is complete */
-            return;
-        fc_terms_add_filter(analyser, facet, fc_span_str(code));
-        for (size_t k = 0; k < sizeof supersets / sizeof supersets[0]; k++)
-            if (supersets[k] && !fc_country_is_in(code, supersets[k]))
-                supersets[k] = NULL;
-    }
-
-    for (size_t k = 0; count > 0 && k < sizeof supersets / sizeof supersets[0]; k++)
-        if (supersets[k])
-            fc_terms_add_value(analyser, facet, fc_span_str(supersets[k]));
+    if (codes.count == 0)
+        return;
+    const char *const supersets[] = {codes.items[0], "EU", "EEA"};
+    for (uint32_t i = 0; i < codes.count; i++)
+        fc_terms_add_filter(analyser, facet, fc_span_str(codes.items[i]));
+    for (size_t i = 0; i < sizeof supersets / sizeof supersets[0]; i++)
+        if (fc_countries_are_in(codes.items, codes.count, supersets[i]))
+            fc_terms_add_value(analyser, facet, fc_span_str(supersets[i]));
 }
 
-/* Adds the sites where the entry's data is stored. A site is a country code or a free-text name.
- * The filter `hosting-only` gets terms only if the list of sites is complete. */
+/* Adds the sites where the entry's data is stored. A site is a country code or a free-text name. */
 static void add_hosting(struct fc_analyser *analyser, const struct fc_description *about)
 {
     const struct fc_desc_strings sites = about->hosting;
@@ -128,9 +117,6 @@ static void add_hosting(struct fc_analyser *analyser, const struct fc_descriptio
                 fc_span_str(sites.items[i]))) /* "Europe" may well be the Union */
             fc_terms_add_alias(analyser, FC_FACET_HOSTING, fc_span_str("EU"));
     }
-    if (!about->hosting_incomplete)
-        add_country_set(analyser, FC_FACET_HOSTING_ONLY, (const void *)sites.items,
-                        sizeof *sites.items, sites.count);
 }
 
 static void add_jurisdictions(struct fc_analyser *analyser,
@@ -140,10 +126,6 @@ static void add_jurisdictions(struct fc_analyser *analyser,
         if (jurisdictions.items[i].country)
             fc_terms_add_value(analyser, FC_FACET_JURISDICTION,
                                fc_span_str(jurisdictions.items[i].country));
-    if (jurisdictions.complete)
-        add_country_set(analyser, FC_FACET_JURISDICTION_ONLY,
-                        (const void *)&jurisdictions.items->country, sizeof *jurisdictions.items,
-                        jurisdictions.count);
 }
 
 void fc_place_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
@@ -152,4 +134,6 @@ void fc_place_terms_add(struct fc_analyser *analyser, const struct fc_descriptio
         add_covered_place(analyser, about, &about->places.items[i]);
     add_hosting(analyser, about);
     add_jurisdictions(analyser, about->jurisdictions);
+    add_country_set(analyser, FC_FACET_HOSTING_ONLY, about->hosting_only);
+    add_country_set(analyser, FC_FACET_JURISDICTION_ONLY, about->jurisdiction_only);
 }

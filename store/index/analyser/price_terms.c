@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "store/index/analyser/filter_terms.h"
+#include "store/model/description/buyer_filters.h"
 
 static void add_price_class(struct fc_analyser *analyser, const char *name)
 {
@@ -97,31 +98,23 @@ static void add_zero_amounts(struct fc_analyser *analyser)
 void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
 {
     const struct fc_desc_charge *main_charge = about->main_charge;
-    const bool has_cost = main_charge && main_charge->value > 0;
-    /* `about->free` is what the document states: yes, no or nothing. The offer is free if it says
-     * so and its main charge does not contradict that, or if any of its plans is free. */
-    bool is_free = about->free == FC_DESC_YES && !has_cost;
-    bool is_comparable = false; /* all charges in the main charge's plan are known */
-    for (uint32_t i = 0; i < about->plans.count; i++) {
-        const struct fc_desc_plan *plan = &about->plans.items[i];
-        is_free |= fc_desc_plan_is_free(plan);
-        is_comparable |=
-            has_cost && fc_desc_plan_is_known(plan) && fc_desc_plan_has(plan, main_charge);
-        for (uint32_t k = 0; k < plan->count; k++)
-            if (plan->charges[k].on_request)
-                add_price_class(analyser, "on-request");
-    }
-
-    /* The classes do not exclude each other: an offer with a free and a paid plan has both. */
-    if (is_free || about->is_partly_free)
+    const struct fc_price_classes classes = fc_desc_price_classes(about);
+    if (classes.is_on_request)
+        add_price_class(analyser, "on-request");
+    if (classes.is_free)
         add_price_class(analyser, "free");
-    if (has_cost || about->is_partly_free || (about->free == FC_DESC_NO && !is_free))
+    if (classes.is_paid)
         add_price_class(analyser, "paid");
 
+    bool is_comparable = false;
+    for (uint32_t i = 0; main_charge && main_charge->value > 0 && i < about->plans.count; i++) {
+        const struct fc_desc_plan *plan = &about->plans.items[i];
+        is_comparable |= fc_desc_plan_is_known(plan) && fc_desc_plan_has(plan, main_charge);
+    }
     /* Amounts are indexed only if they give the full price: either all charges in the main charge's
      * plan are known, or the offer costs nothing. */
     if (is_comparable)
         add_amounts(analyser, about);
-    else if (is_free && !has_cost)
+    else if (classes.is_wholly_free)
         add_zero_amounts(analyser);
 }

@@ -4,15 +4,31 @@
  *
  * A node is a node of the document's RDF graph, and an object is a value of one of its properties.
  * An agent may be a described node, or just an IRI or a name. */
+#include "store/model/codes/gazetteer.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/contact.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
-static const char *country_named(const char *text)
+static const char *country_named(const char *text, bool is_country_field)
 {
-    return text ? fc_country_find(fc_span_str(text)) : NULL;
+    const char *country = text ? fc_country_find(fc_span_str(text)) : NULL;
+    if (text && !country && is_country_field)
+        country = fc_country_find_by_number(fc_span_str(text));
+    return country;
+}
+
+const char *fc_desc_country_of_text(const char *text, bool is_country_field)
+{
+    if (!text || fc_country_is_continent(fc_span_str(text)))
+        return NULL;
+    const char *country = fc_country_of_site(fc_span_str(text));
+    if (!country && is_country_field && strlen(text) <= 3)
+        country = country_named(text, true);
+    if (!country && fc_iri_ok(text))
+        country = fc_gazetteer_find(text).country;
+    return country;
 }
 
 enum { ADDRESS_LEVELS = 2 }; /* how deeply addresses may be nested */
@@ -28,11 +44,12 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
      * then its own text or IRI. */
     const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(describer, object) : NULL;
     const char *country = inner ? country_within(describer, inner, levels - 1) : NULL;
-    if (!country &&
-        (object->property == FC_PROP_COUNTRY || object->property == FC_PROP_JURISDICTION))
-        country = country_named(fc_desc_first_scalar(describer, inner, FC_PROP_TITLE));
+    const bool is_country_field =
+        object->property == FC_PROP_COUNTRY || object->property == FC_PROP_JURISDICTION;
+    if (!country && is_country_field)
+        country = country_named(fc_desc_first_scalar(describer, inner, FC_PROP_TITLE), false);
     if (!country)
-        country = country_named(fc_desc_scalar(describer, object));
+        country = country_named(fc_desc_scalar(describer, object), is_country_field);
     /* A text that names no country counts as unused, which leaves it to the full-text search. */
     object->is_used = country != NULL;
     return country;
@@ -63,16 +80,6 @@ const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_ob
     return country_of(describer, object, ADDRESS_LEVELS);
 }
 
-/* Whether the text names Europe as a whole. The general lookup of countries takes that for the EU,
- * whereas the stricter one for hosting sites rejects it. */
-static bool is_europe(const char *text)
-{
-    if (!text)
-        return false;
-    const struct fc_span name = fc_span_str(fc_iri_local(text));
-    return fc_country_find_by_name(name) && !fc_country_of_site(name);
-}
-
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static bool all_countries_within(struct fc_describer *describer, const struct fc_desc_node *node,
                                  unsigned levels, struct fc_desc_list *countries)
@@ -88,11 +95,11 @@ static bool all_countries_within(struct fc_describer *describer, const struct fc
             struct fc_desc_object *object = &objects.items[i];
             const struct fc_desc_node *inner =
                 levels > 0 ? fc_desc_node_of(describer, object) : NULL;
-            const char *name = object->text;
+            const char *name = object->node ? fc_desc_id(object->node) : object->text;
             if (inner && *property == FC_PROP_COUNTRY)
                 name = fc_desc_first_scalar(describer, inner, FC_PROP_TITLE);
 
-            if (is_europe(name))
+            if (name && fc_country_is_continent(fc_span_str(name)))
                 all_known = false;
             else if (*property == FC_PROP_COUNTRY)
                 fc_desc_add_string(describer, countries, country_of(describer, object, levels));

@@ -1,8 +1,6 @@
-/* How an offer classifies itself: its categories of service, and whether it is still current. */
+/* Reads the categories of a service. */
 #include "store/model/description/describer.h"
-#include "store/model/description/ocean.h"
 #include "store/model/document/text.h"
-#include "store/model/vocabulary/tables.h"
 
 /* Appends the service category that the text names, if any. An unknown IRI is also tried by its
  * last segment. */
@@ -57,25 +55,4 @@ void fc_describe_categories(struct fc_describer *describer)
     for (uint32_t i = 0; i < about->themes.count; i++)
         add_value(describer, &categories, &about->themes.items[i]);
     about->categories = fc_desc_dedup_values(describer, &categories);
-}
-
-/* Returns the node's status if it says that the offer is no longer current, such as "withdrawn".
- * Otherwise returns NULL. Documents of Ocean Protocol state this in their own way. */
-const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
-                                        const struct fc_desc_node *node)
-{
-    if (describer->dialect == &fc_vocabulary_ocean && node && node == describer->subject)
-        return fc_ocean_lifecycle(node->source);
-    struct fc_desc_objects objects = fc_desc_preferred_objects(describer, node, FC_PROP_LIFECYCLE);
-    const struct fc_code *found = NULL;
-    for (uint32_t i = 0; !found && i < objects.count; i++) {
-        const char *text = fc_desc_scalar(describer, &objects.items[i]);
-        objects.items[i].is_used = false; /* leave the text to the full-text search too */
-        if (text)
-            found = fc_desc_cache_code(describer->cache, FC_CODES_LIFECYCLE, fc_span_str(text));
-        if (text && !found && fc_iri_ok(text))
-            found = fc_desc_cache_code(describer->cache, FC_CODES_LIFECYCLE,
-                                       fc_span_str(fc_iri_local(text)));
-    }
-    return found;
 }

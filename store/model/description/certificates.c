@@ -5,9 +5,10 @@
  * as a product characteristic (the DOME marketplace), or as answers in a questionnaire (the UK's
  * G-Cloud). */
 #include <stdio.h>
-#include <strings.h>
 
+#include "store/model/codes/schemes.h"
 #include "store/model/description/describer.h"
+#include "store/model/description/name_hints.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
@@ -30,14 +31,26 @@ static struct fc_desc_value value_named(struct fc_describer *describer, const ch
     return (struct fc_desc_value){.labels = {label, 1}};
 }
 
-/* Returns the scheme that one of a certificate's labels names, or NULL. The IRI is consulted only
- * if there are no labels, because a label could contradict it. */
+/* Whether a text names a scheme, but also has words that may deny it: "ISO 27001 planned". */
+static bool is_qualified(const char *text)
+{
+    const struct fc_scheme_name name = fc_scheme_read(fc_span_str(text));
+    return name.is_mentioned && !name.code;
+}
+
+/* Returns the scheme that one of a certificate's labels names, unless another qualifies it. The IRI
+ * is consulted only if there are no labels, because a label could contradict it. */
 static const struct fc_code *scheme_of(struct fc_describer *describer,
                                        const struct fc_desc_value *name)
 {
     const struct fc_code *scheme = NULL;
-    for (uint32_t i = 0; !scheme && i < name->labels.count; i++)
-        scheme = find_scheme(describer, fc_span_str(name->labels.items[i].text));
+    for (uint32_t i = 0; i < name->labels.count; i++) {
+        const char *text = name->labels.items[i].text;
+        const struct fc_code *named = find_scheme(describer, fc_span_str(text));
+        if (!named && is_qualified(text))
+            return NULL;
+        scheme = scheme ? scheme : named;
+    }
     if (name->labels.count > 0 || !name->iri)
         return scheme;
     scheme = find_scheme(describer, fc_span_str(name->iri));
@@ -96,17 +109,22 @@ static bool add_scheme_list(struct fc_describer *describer, struct claims *claim
 }
 
 /* Adds the certificate, or one for each scheme if its name lists several. Skips it if it is
- * unnamed. */
-static void add_claim(struct fc_describer *describer, struct claims *claims,
+ * unnamed. Returns false if its name mentions a scheme that it does not count for. */
+static bool add_claim(struct fc_describer *describer, struct claims *claims,
                       struct fc_desc_certificate certificate)
 {
     if (!certificate.name.iri && certificate.name.labels.count == 0)
-        return;
+        return true;
     fc_desc_append(describer, &claims->names, &certificate.name, sizeof certificate.name);
     if (!certificate.scheme)
         certificate.scheme = scheme_of(describer, &certificate.name);
-    if (certificate.scheme || !add_scheme_list(describer, claims, certificate))
-        append_certificate(describer, claims, certificate);
+    if (!certificate.scheme && add_scheme_list(describer, claims, certificate))
+        return true;
+    append_certificate(describer, claims, certificate);
+    for (uint32_t i = 0; !certificate.scheme && i < certificate.name.labels.count; i++)
+        if (is_qualified(certificate.name.labels.items[i].text))
+            return false;
+    return true;
 }
 
 static const char *auditor_of(struct fc_describer *describer, const struct fc_desc_node *node)
@@ -121,38 +139,47 @@ static const char *auditor_of(struct fc_describer *describer, const struct fc_de
     return names.count > 0 ? names.items[0].text : fc_desc_scalar(describer, objects.items);
 }
 
-static bool is_inactive(struct fc_describer *describer, const struct fc_desc_node *node)
+/* Voids the certificate, which might otherwise never end. An empty text states nothing. */
+static void leave_unread(struct fc_desc_object *object, struct fc_desc_certificate *certificate)
 {
-    static const char *const words[] = {"CertificationInactive", "inactive", "expired", "revoked",
-                                        "suspended"};
-    const char *status = fc_desc_first_scalar(describer, node, FC_PROP_CERTIFICATE_STATUS);
-    if (!status)
-        status = fc_desc_first_scalar(describer, node, FC_PROP_LIFECYCLE);
-    if (!status)
-        return false;
-    const char *colon = strrchr(fc_iri_local(status), ':');
-    const char *word = colon ? colon + 1 : fc_iri_local(status);
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        if (strcasecmp(word, words[i]) == 0)
-            return true;
-    /* This code list has only statuses that are not current, such as "withdrawn". */
-    return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str(status)) != NULL;
+    if (object->node || object->len > 0) {
+        object->unread = FC_UNREAD_CERTIFICATE;
+        certificate->inactive = true;
+    }
 }
 
-/* Reads the validity from "valid from" and "valid until", or else from the start and end of a
- * nested period or of the node itself. Of several dates, the earliest start and the latest end
- * count. */
-static void read_dates(struct fc_describer *describer, const struct fc_desc_node *node,
-                       struct fc_desc_certificate *out)
+static const char *read_date(struct fc_describer *describer, const struct fc_desc_node *node,
+                             enum fc_property property, struct fc_desc_certificate *certificate)
+{
+    const bool is_end = property == FC_PROP_VALID_UNTIL || property == FC_PROP_END;
+    const char *date = fc_desc_read_date(describer, node, property, is_end);
+    const struct fc_desc_objects objects =
+        date ? (struct fc_desc_objects){0} : fc_desc_objects_of(describer, node, property);
+    for (uint32_t i = 0; i < objects.count; i++)
+        leave_unread(&objects.items[i], certificate);
+    return date;
+}
+
+/* Reads the status, and the validity from "valid from" and "valid until", or else from the start
+ * and end of a nested period or of the node itself. Of several dates, the earliest start and the
+ * latest end count. */
+static void read_validity(struct fc_describer *describer, const struct fc_desc_node *node,
+                          struct fc_desc_certificate *out)
 {
     struct fc_desc_objects periods = fc_desc_objects_of(describer, node, FC_PROP_VALIDITY);
     const struct fc_desc_node *period = periods.count > 0 ? periods.items[0].node : node;
-    out->valid_from = fc_desc_read_date(describer, node, FC_PROP_VALID_FROM, false);
-    out->valid_until = fc_desc_read_date(describer, node, FC_PROP_VALID_UNTIL, true);
+    out->inactive = fc_desc_status(describer, node, FC_UNREAD_CERTIFICATE) != NULL;
+    out->valid_from = read_date(describer, node, FC_PROP_VALID_FROM, out);
+    out->valid_until = read_date(describer, node, FC_PROP_VALID_UNTIL, out);
     if (!out->valid_from)
-        out->valid_from = fc_desc_read_date(describer, period, FC_PROP_START, false);
+        out->valid_from = read_date(describer, period, FC_PROP_START, out);
     if (!out->valid_until)
-        out->valid_until = fc_desc_read_date(describer, period, FC_PROP_END, true);
+        out->valid_until = read_date(describer, period, FC_PROP_END, out);
+
+    const struct fc_desc_objects unknown = fc_desc_objects_of(describer, node, FC_PROP_OTHER);
+    for (uint32_t i = 0; i < unknown.count; i++)
+        if (fc_name_hints_at_validity(unknown.items[i].name->local))
+            leave_unread(&unknown.items[i], out);
 }
 
 /* Adds the certificate that is the value of a property for certifications. The value is a name, an
@@ -167,12 +194,12 @@ static void add_stated(struct fc_describer *describer, struct claims *claims,
     if (node && node != describer->subject) {
         certificate.url = fc_desc_first_scalar(describer, node, FC_PROP_URL);
         certificate.auditor = auditor_of(describer, node);
-        certificate.inactive = is_inactive(describer, node);
-        read_dates(describer, node, &certificate);
+        read_validity(describer, node, &certificate);
     }
     if (!fc_desc_is_web_url(certificate.url))
         certificate.url = fc_desc_is_web_url(certificate.name.iri) ? certificate.name.iri : NULL;
-    add_claim(describer, claims, certificate);
+    if (!add_claim(describer, claims, certificate))
+        object->unread = FC_UNREAD_CERTIFICATE;
 }
 
 /* Gaia-X writes a level as "L2". */
@@ -208,7 +235,7 @@ static void add_characteristic(struct fc_describer *describer, struct claims *cl
         return;
     certificate.name = value_named(describer, name);
     certificate.url = fc_desc_is_web_url(value) ? value : NULL;
-    read_dates(describer, node, &certificate);
+    read_validity(describer, node, &certificate);
     add_claim(describer, claims, certificate);
 }
 
@@ -284,7 +311,7 @@ void fc_describe_certificates(struct fc_describer *describer)
 
     /* An entry that is itself an inactive certificate counts as withdrawn. */
     if (fc_stmt_has_type_named(describer->subject->source, "Certification") &&
-        is_inactive(describer, describer->subject))
+        fc_desc_status(describer, describer->subject, FC_UNREAD_CERTIFICATE))
         describer->result->lifecycle = fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));
     if (describer->failed)
         return;

@@ -237,7 +237,9 @@ static void describe_values(struct fc_describer *describer)
     about->frequencies =
         fc_desc_read_values(describer, node, FC_PROP_FREQUENCY, FC_CODES_FREQUENCY);
     if (!about->lifecycle) /* fc_describe_certificates may have set it */
-        about->lifecycle = fc_desc_lifecycle(describer, node);
+        about->lifecycle = strcmp(about->kind, "service") == 0
+                               ? fc_desc_status(describer, node, FC_UNREAD_LIFECYCLE)
+                               : fc_desc_lifecycle(describer, node);
     about->standards = standards_of(describer);
     about->audiences = fc_desc_read_values(describer, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
     about->data_protection =
@@ -355,5 +357,7 @@ void fc_describe(struct fc_describer *describer)
         describer->result->language = source_language ? source_language : guess_language(describer);
     }
     fc_describe_other_texts(describer);
+    if (describer->subject)
+        fc_describe_leftovers(describer);
     fc_describe_warnings(describer);
 }

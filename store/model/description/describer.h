@@ -23,15 +23,19 @@ struct fc_desc_node;
 struct fc_desc_object {
     const char *text; /* of a literal, else NULL */
     const char *language;
-    struct fc_desc_node *node; /* NULL for a literal */
-    uint32_t position;         /* from 1 in a list or plain JSON array; 0 if unordered */
-    uint32_t len;              /* of the text or the node's id, as written */
-    uint16_t synonym_rank;     /* among synonyms of the property, the lowest is preferred */
-    uint8_t property;          /* enum fc_property */
+    struct fc_desc_node *node;       /* NULL for a literal */
+    const struct fc_stmt_name *name; /* of its property, as written */
+    uint32_t position;               /* from 1 in a list or plain JSON array; 0 if unordered */
+    uint32_t len;                    /* of the text or the node's id, as written */
+    uint16_t synonym_rank;           /* among synonyms of the property, the lowest is preferred */
+    uint8_t property;                /* enum fc_property */
     /* Set when a field of the description has taken this text. The texts that remain unused are
      * collected in `other_texts` for the full-text search. */
     bool is_used;
     bool is_plain_text; /* `text` has been converted to plain text */
+    /* hosting.c has taken it as a site, or jurisdictions.c as a country whose law applies. */
+    bool is_placed;
+    uint8_t unread; /* enum fc_unread_fact: a step could not read it, and leftovers.c lists it */
 };
 
 struct fc_desc_objects {
@@ -52,8 +56,10 @@ struct fc_desc_node {
     uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS];
     enum fc_term_class class;
     uint32_t visit_mark; /* equals the describer's once the current traversal has reached it */
+    uint8_t walked;      /* a bit for each enum fc_walk_context in which the walk has reached it */
     /* hosting.c has found a location on this node or behind its links. */
     bool located;
+    bool is_site; /* hosting.c has reached it, and it is a place or states one */
     /* The node is one of the things that the document describes, though not necessarily the main
      * subject. */
     bool is_subject;
@@ -298,9 +304,20 @@ bool fc_desc_all_countries(struct fc_describer *describer, const struct fc_desc_
 /* Returns the country code of an object that is an address or a country's name. */
 const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_object *object);
 
-/* Returns the node's lifecycle status if it is no longer current, else NULL. */
+/* Returns the country that a text names, or in which the place with that IRI lies; else NULL.
+ * "Europe" is none. Three letters or digits are a code only in a field that is meant for countries,
+ * because site codes look the same: "BHS" is both a data centre and the Bahamas. */
+const char *fc_desc_country_of_text(const char *text, bool is_country_field);
+
+/* Returns the node's status if it is one of FC_CODES_LIFECYCLE, such as "withdrawn", else NULL. */
 const struct fc_code *fc_desc_lifecycle(struct fc_describer *describer,
                                         const struct fc_desc_node *node);
+
+/* Returns NULL if every status of the node is a good one. Otherwise it returns one of
+ * FC_CODES_LIFECYCLE, "unavailable" or "unknown". An unknown status is marked as unread. */
+const struct fc_code *fc_desc_status(struct fc_describer *describer,
+                                     const struct fc_desc_node *node, enum fc_unread_fact fact);
+bool fc_desc_status_is_unknown(const struct fc_code *status); /* accepts NULL */
 
 /* Whether the main subject is an address, a price or the like. */
 bool fc_desc_is_part_of_offer(const struct fc_describer *describer);
@@ -340,6 +357,7 @@ void fc_describe_fees(struct fc_describer *describer); /* after the price and th
 void fc_describe_supporting(struct fc_describer *describer); /* after the titles and certificates */
 
 void fc_describe_other_texts(struct fc_describer *describer); /* after all that use texts */
+void fc_describe_leftovers(struct fc_describer *describer);   /* after that, as it reads texts */
 
 void fc_describe_warnings(struct fc_describer *describer); /* last */
 

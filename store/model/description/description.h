@@ -4,8 +4,8 @@
  *
  * Everything belongs to the struct fc_document (document.h), and is valid until that is finished.
  * Strings are NUL-terminated plain text (HTML is converted); NULL or a count of 0 means that the
- * document does not say. Lists have no duplicates and are never truncated. A blank node's label
- * never appears. */
+ * document does not say. Lists have no duplicates, and all but one are complete. A blank node's
+ * label never appears. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 #define FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 
@@ -107,7 +107,11 @@ struct fc_description {
     struct fc_desc_jurisdictions jurisdictions;
     /* the terms for leaving the service, by kind */
     struct fc_desc_strings exit_terms[FC_EXIT_TERMS];
-    const struct fc_code *lifecycle; /* NULL unless it calls itself withdrawn or the like */
+    const struct fc_code *lifecycle;       /* NULL if it is current */
+    struct fc_desc_unreads not_understood; /* the first FC_UNREAD_LISTED_MAX */
+    /* The countries that the set of a filter `hosting-only` or `jurisdiction-only` must contain,
+     * leftovers included. A list is empty if the offer passes no such filter. */
+    struct fc_desc_strings hosting_only, jurisdiction_only;
 
     /* The places that it covers. A country has its code as the first label. */
     struct fc_desc_values places;

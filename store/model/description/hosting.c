@@ -1,8 +1,8 @@
 /* Finds where an offer's data is stored.
  *
  * The search starts at the offer's RDF node, and follows its links to hosts, parts and access
- * services until it reaches nodes that state a location. Each stated location is a site, and is
- * recorded as one of:
+ * services. Backups and the services that it depends on count too. Each stated location is a site,
+ * and is recorded as one of:
  * - a country code: "DE" for "Germany", or for an address there;
  * - a place name whose country is not known: "Frankfurt", "Europe";
  * - a site code, which is a provider's own name for a data centre: "fsn1".
@@ -10,8 +10,7 @@
  * The filter "only in the EU" must not match an offer that may also have sites elsewhere. So the
  * result is marked as incomplete if the country of any site is unknown, or if a link that may lead
  * to further sites cannot be followed. */
-#include "store/model/codes/gazetteer.h"
-#include "store/model/description/describer.h"
+#include "store/model/description/walk.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
@@ -23,6 +22,12 @@ struct sites {
     struct fc_desc_list places, site_codes;
     bool incomplete; /* the country of some site is unknown */
 };
+
+static void add_unknown(struct sites *sites, struct fc_desc_object *object)
+{
+    sites->incomplete = true;
+    object->unread = FC_UNREAD_HOSTING;
+}
 
 /* Whether a text looks like a provider's code rather than a place name: "fsn1", "bhs", "GRA",
  * "eu-west-2", "other". */
@@ -44,21 +49,6 @@ static bool is_sentence(const char *text)
         if (*text == ' ')
             words++;
     return words > PLACE_NAME_WORDS;
-}
-
-/* Returns the code of the country that a text names, or in which the place with that IRI lies; else
- * NULL. */
-static const char *country_of_text(const char *text, bool is_country_field)
-{
-    const char *country = fc_country_of_site(fc_span_str(text));
-    /* fc_country_of_site refuses three-letter country codes, because site codes look the same:
-     * "BHS" is both a data centre and the Bahamas. In a field meant for countries, they are
-     * safe. */
-    if (!country && is_country_field && strlen(text) == 3)
-        country = fc_country_find(fc_span_str(text));
-    if (!country && fc_iri_ok(text))
-        country = fc_gazetteer_find(text).country;
-    return country;
 }
 
 /* Adds each country of "Germany, France". Adds nothing and returns false unless all are
@@ -99,17 +89,15 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
 {
     const struct fc_desc_node *node = fc_desc_node_of(describer, object);
     const char *text = site_text(describer, object, node);
-    const char *country = text ? country_of_text(text, object->property == FC_PROP_COUNTRY) : NULL;
-    /* "Europe" is not a known country, as it is larger than the EU. country_of_text refuses it,
-     * whereas fc_country_find_by_name and fc_desc_country read it as "EU". So it is detected as a
-     * name that only the more lenient lookup accepts, and its address is then not consulted. */
-    const bool is_europe =
-        text && !country && fc_country_find_by_name(fc_span_str(fc_iri_local(text)));
+    const char *country = fc_desc_country_of_text(text, object->property == FC_PROP_COUNTRY);
+    /* "Europe" is larger than the EU, for which fc_desc_country would take it. */
+    const bool is_europe = text && fc_country_is_continent(fc_span_str(text));
+    object->is_placed = true;
 
     /* Record every country in the site's addresses. This returns false if one of them is
      * "Europe". */
     if (!is_europe && !fc_desc_all_countries(describer, node, &sites->places)) {
-        sites->incomplete = true;
+        add_unknown(sites, object);
         return;
     }
     const char *address_country = node && !is_europe ? fc_desc_country(describer, node) : NULL;
@@ -120,9 +108,9 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
     if (address_country || country) {
         fc_desc_add_string(describer, &sites->places, address_country ? address_country : country);
     } else if (!text || fc_iri_ok(text)) {
-        sites->incomplete = true;
+        add_unknown(sites, object);
     } else if (!add_countries(describer, sites, text)) {
-        sites->incomplete = true;
+        add_unknown(sites, object);
         if (is_sentence(text))
             object->is_used = false; /* leave it to the full-text search */
         else
@@ -131,25 +119,26 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
     }
 }
 
-/* Adds the sites that the node itself states, and returns false if it states none. Only the first
- * of these properties that it has is read: an explicit storage location (FC_PROP_HOSTING), a
- * general location, a country, a postal address. A postal address counts only for a resource,
- * because that of an offer or a company says where the provider is, not the data. */
+/* Adds the sites that the node itself states, and returns false if it states none. A resource is at
+ * all of these: an explicit storage location (FC_PROP_HOSTING), a general location, a country, a
+ * postal address. Of an offer or a company only the first that it has is read, and never the postal
+ * address, which says where the provider is, not the data. */
 static bool add_sites_of(struct fc_describer *describer, struct sites *sites,
                          const struct fc_desc_node *node)
 {
     const bool is_resource = node != describer->subject && node->class != FC_CLASS_PARTICIPANT;
+    bool has_site = false;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTING, FC_PROP_LOCATION, FC_PROP_COUNTRY, FC_PROP_ADDRESS);
-         *property; property++) {
+         *property && (is_resource || !has_site); property++) {
         struct fc_desc_objects objects = fc_desc_objects_of(describer, node, *property);
         if (objects.count == 0 || (*property == FC_PROP_ADDRESS && !is_resource))
             continue;
         for (uint32_t i = 0; i < objects.count; i++)
             add_site(describer, sites, &objects.items[i]);
-        return true;
+        has_site = true;
     }
-    return false;
+    return has_site;
 }
 
 /* Whether the node has one of Gaia-X's classes for things that must be at some place. */
@@ -163,66 +152,95 @@ static bool is_physical(const struct fc_desc_node *node)
     return false;
 }
 
-static bool visit_node(struct fc_describer *describer, struct sites *sites,
-                       struct fc_desc_node *node, unsigned hops);
+/* How far a search has come. */
+struct reach {
+    unsigned hops;      /* the number of links that may still be followed */
+    bool is_in_a_place; /* within a located data centre, where parts without a location are too */
+};
 
-/* Adds the sites behind a link, and returns whether there are any. `hops` is the number of links
- * that may still be followed. */
+static const struct reach start = {SITE_HOPS_MAX, false};
+
+static bool visit_node(struct fc_describer *describer, struct sites *sites,
+                       struct fc_desc_node *node, struct reach reach);
+
+/* Adds the sites behind a link, and returns whether there are any. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
 static bool follow_link(struct fc_describer *describer, struct sites *sites,
-                        struct fc_desc_object *link, unsigned hops)
+                        struct fc_desc_object *link, struct reach reach)
 {
     struct fc_desc_node *node = fc_desc_node_of(describer, link);
-    const bool is_host = link->property == FC_PROP_HOSTED_ON;
+    const bool is_elsewhere =
+        link->property == FC_PROP_BACKUP || link->property == FC_PROP_DEPENDENCY;
+    const bool is_host = link->property == FC_PROP_HOSTED_ON || link->property == FC_PROP_BACKUP;
 
-    /* A host that is given as plain text, as in "region": "eu-west-2", is itself the site. */
-    if (!node && is_host && link->text && !fc_iri_ok(link->text)) {
+    /* A host that is given as plain text, as in "region": "eu-west-2", is itself the site. Within a
+     * located data centre, such a text only names its zone, unless it is a country. */
+    const char *text = link->node ? fc_desc_id(link->node) : link->text;
+    const bool is_name = link->text && !fc_iri_ok(text) && !reach.is_in_a_place;
+    if (!node && is_host && (is_name || fc_desc_country_of_text(text, false))) {
         add_site(describer, sites, link);
         return true;
-    }
-
-    /* The target is not described, or is too many links away, so it may be anywhere. That makes the
-     * result incomplete for a host or a part, but not for FC_PROP_SERVICE, which links to a service
-     * that only gives access to the data (dcat:accessService, gx:exposedThrough). */
-    if (!node || hops == 0) {
-        if (link->property != FC_PROP_SERVICE)
-            sites->incomplete = true;
-        return false;
     }
     if (node == describer->subject)
         return false;
 
     /* If the node has been reached by another path, its sites have been added already. */
-    const bool visited = node->visit_mark == describer->visit_mark;
-    const bool located = visited ? node->located : visit_node(describer, sites, node, hops - 1);
+    const bool is_new = node && node->visit_mark != describer->visit_mark;
+    if (is_new && reach.hops == 0) {
+        add_unknown(sites, link);
+        return false;
+    }
+    if (is_new)
+        visit_node(describer, sites, node, (struct reach){reach.hops - 1, reach.is_in_a_place});
+    if (node && node->located)
+        return true;
 
-    /* A host or a physical resource is somewhere, even if the document does not say where. Other
-     * parts, such as software, need not have a location. */
-    if (!located && (is_host || is_physical(node)))
-        sites->incomplete = true;
-    return located;
+    /* A host or a physical resource is somewhere, even if the document does not say where, and so
+     * may be a part that is not described. Other parts, such as software, need no location. Nor
+     * does a service that only gives access to the data (dcat:accessService). */
+    const bool is_somewhere = node ? is_physical(node) : link->property != FC_PROP_SERVICE;
+    if ((is_host || is_elsewhere || is_somewhere) && !reach.is_in_a_place)
+        add_unknown(sites, link);
+    return false;
 }
 
-/* Adds the sites of a node and of what it links to, and returns whether there are any. The search
- * stops at a resource that states its location, because its parts are taken to be there too. The
- * links of the offer itself are always followed. */
+/* Adds the sites of a node and of what it links to, and returns whether there are any. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
 static bool visit_node(struct fc_describer *describer, struct sites *sites,
-                       struct fc_desc_node *node, unsigned hops)
+                       struct fc_desc_node *node, struct reach reach)
 {
     node->visit_mark = describer->visit_mark;
     node->located = add_sites_of(describer, sites, node);
-    if (node->located && node != describer->subject)
-        return true;
+    node->is_site = node != describer->subject && (node->located || is_physical(node));
+    /* A region's own address says nothing about its data centres. */
+    if (fc_stmt_has_type_named(node->source, "Region"))
+        reach.is_in_a_place = reach.is_in_a_place && !node->located;
+    else if (node->is_site && node->located && is_physical(node))
+        reach.is_in_a_place = true;
     for (const enum fc_property *property =
              FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE);
          *property; property++) {
         struct fc_desc_objects links = fc_desc_objects_of(describer, node, *property);
         for (uint32_t i = 0; i < links.count; i++)
-            if (follow_link(describer, sites, &links.items[i], hops))
+            if (follow_link(describer, sites, &links.items[i], reach))
                 node->located = true;
     }
     return node->located;
+}
+
+struct further_sites {
+    struct fc_describer *describer;
+    struct sites *sites;
+};
+
+/* A walk's visitor, because a backup policy or a dependency may stand at any depth. */
+static void add_further_site(void *ctx, const struct fc_walk_step *step)
+{
+    const struct further_sites *further = ctx;
+    const enum fc_property property = step->object->property;
+    if (step->context != FC_WALK_HARMLESS &&
+        (property == FC_PROP_BACKUP || property == FC_PROP_DEPENDENCY))
+        follow_link(further->describer, further->sites, step->object, start);
 }
 
 /* Adds the sites of the document's other resources, if their credentials have the same issuer as
@@ -240,7 +258,7 @@ static void visit_unlinked_resources(struct fc_describer *describer, struct site
         if (!is_resource || node->visit_mark == describer->visit_mark ||
             fc_stmt_issuer_bit(subject->credential) != offer_issuer)
             continue;
-        if (!visit_node(describer, sites, node, SITE_HOPS_MAX) && is_physical(node))
+        if (!visit_node(describer, sites, node, start) && is_physical(node))
             sites->incomplete = true;
     }
 }
@@ -251,8 +269,15 @@ void fc_describe_hosting(struct fc_describer *describer)
     if (!fc_document_is_offer(fc_span_str(describer->result->kind)))
         return;
     describer->visit_mark++; /* starts a traversal with no node visited */
-    if (!visit_node(describer, &sites, describer->subject, SITE_HOPS_MAX))
+    if (!visit_node(describer, &sites, describer->subject, start))
         visit_unlinked_resources(describer, &sites);
+    if (fc_desc_any_has(describer, FC_PROP_BACKUP) ||
+        fc_desc_any_has(describer, FC_PROP_DEPENDENCY)) {
+        const bool has_own_site = sites.places.count > 0;
+        fc_desc_walk(describer, add_further_site, &(struct further_sites){describer, &sites});
+        /* These do not say where the data itself is. */
+        sites.incomplete = sites.incomplete || (!has_own_site && sites.places.count > 0);
+    }
     describer->result->hosting = fc_desc_dedup_strings(describer, &sites.places);
     describer->result->site_codes = fc_desc_dedup_strings(describer, &sites.site_codes);
     /* Sites may also have been missed if the describer's work budget ran out, or if a limit kept

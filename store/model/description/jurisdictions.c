@@ -2,7 +2,8 @@
  *
  * Each result is a country in a role: the provider's seat (its registered office), its
  * headquarters, a parent company, a subcontractor, a transfer of data, or the law that governs the
- * contract. Parents and subcontractors are followed transitively.
+ * contract. Parents and subcontractors are followed transitively. The owners and operators of its
+ * sites, and the providers of services that it depends on, are subcontractors too.
  *
  * A buyer must be able to tell three cases apart for each role: the document names parties (perhaps
  * without a known country, which is then NULL), it denies having any ("subContractors": "none"), or
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "store/model/description/describer.h"
+#include "store/model/description/walk.h"
 #include "store/model/document/country.h"
 
 enum { CHAIN_HOPS_MAX = 6 }; /* of parents' parents and subcontractors' subcontractors */
@@ -39,9 +40,9 @@ static const char *country_of(struct fc_describer *describer, struct fc_desc_obj
 {
     const char *text = object->node ? NULL : object->text;
     const char *code = text ? fc_country_of_site(fc_span_str(text)) : NULL;
-    /* A name that only the lenient fc_country_find_by_name accepts is "Europe". It must stay
-     * unknown, and the fallback below would read it as the EU. */
-    if (code || (text && fc_country_find_by_name(fc_span_str(text)))) {
+    /* "Europe" must stay unknown, and the fallback below would read it as the EU. */
+    const char *name = object->node ? fc_desc_id(object->node) : text;
+    if (code || (name && fc_country_is_continent(fc_span_str(name)))) {
         object->is_used = code != NULL;
         return code;
     }
@@ -65,6 +66,8 @@ static bool add_countries(struct collector *collector, const struct fc_desc_node
             fc_desc_objects_of(collector->describer, node, *properties);
         for (uint32_t i = 0; i < objects.count; i++) {
             stated = true;
+            if (*properties == FC_PROP_JURISDICTION)
+                objects.items[i].is_placed = true;
             /* "none" denies the role. As the country of a named party, it only means unknown. */
             if (is_none(&objects.items[i]) && !jurisdiction.party) {
                 collector->none |= 1U << jurisdiction.role;
@@ -72,6 +75,8 @@ static bool add_countries(struct collector *collector, const struct fc_desc_node
             } else {
                 jurisdiction.country = country_of(collector->describer, &objects.items[i]);
                 add_jurisdiction(collector, jurisdiction);
+                if (!jurisdiction.country)
+                    objects.items[i].unread = FC_UNREAD_JURISDICTION;
             }
         }
     }
@@ -96,45 +101,54 @@ static bool names_subcontractor(struct fc_describer *describer, const struct fc_
     return false;
 }
 
-/* Adds the parties that `property` links to, and recursively their parents and subcontractors. All
- * get the same `role`, so a subcontractor's parent counts as a subcontractor. A party that is not
- * described, or is more than `hops` links away, is added with an unknown country. */
-/* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
 static void add_parties(struct collector *collector, const struct fc_desc_node *from,
-                        enum fc_property property, enum fc_jurisdiction_role role, unsigned hops)
+                        enum fc_property property, enum fc_jurisdiction_role role, unsigned hops);
+
+/* Adds a party, and recursively its parents and subcontractors. All get the same `role`, so a
+ * subcontractor's parent counts as a subcontractor. A party that is not described, or is more than
+ * `hops` links away, is added with an unknown country. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
+static void add_party(struct collector *collector, struct fc_desc_object *link,
+                      enum fc_jurisdiction_role role, unsigned hops)
 {
     struct fc_describer *describer = collector->describer;
-    struct fc_desc_objects links = fc_desc_objects_of(describer, from, property);
-    for (uint32_t i = 0; i < links.count; i++) {
-        struct fc_desc_node *node = fc_desc_node_of(describer, &links.items[i]);
-        if (is_none(&links.items[i])) {
-            collector->none |= 1U << role;
-            links.items[i].is_used = true;
-            continue;
-        }
-        if (node && node->visit_mark == describer->visit_mark)
-            continue;
+    struct fc_desc_node *node = fc_desc_node_of(describer, link);
+    if (is_none(link)) {
+        collector->none |= 1U << role;
+        link->is_used = true;
+        return;
+    }
+    if (node && node->visit_mark == describer->visit_mark)
+        return;
 
-        const struct fc_desc_jurisdiction jurisdiction = {
-            .role = role, .party = name_of(describer, &links.items[i], node)};
-        if (!node || hops == 0) {
-            add_jurisdiction(collector, jurisdiction);
-            continue;
-        }
-
+    const struct fc_desc_jurisdiction jurisdiction = {.role = role,
+                                                      .party = name_of(describer, link, node)};
+    bool is_known = false;
+    if (node && hops > 0) {
         node->visit_mark = describer->visit_mark;
-        const bool located = add_countries(
+        is_known = add_countries(
             collector, node,
             FC_PROPS(FC_PROP_JURISDICTION, FC_PROP_ADDRESS, FC_PROP_HEADQUARTERS, FC_PROP_COUNTRY),
             jurisdiction);
         /* A transfer to a subcontractor takes its country from that subcontractor. */
-        const bool delegates =
-            role == FC_JURISDICTION_TRANSFER && names_subcontractor(describer, node);
-        if (!located && !delegates)
-            add_jurisdiction(collector, jurisdiction);
+        is_known =
+            is_known || (role == FC_JURISDICTION_TRANSFER && names_subcontractor(describer, node));
         add_parties(collector, node, FC_PROP_PARENT, role, hops - 1);
         add_parties(collector, node, FC_PROP_SUBCONTRACTOR, role, hops - 1);
     }
+    if (!is_known) {
+        add_jurisdiction(collector, jurisdiction);
+        link->unread = FC_UNREAD_JURISDICTION;
+    }
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
+static void add_parties(struct collector *collector, const struct fc_desc_node *from,
+                        enum fc_property property, enum fc_jurisdiction_role role, unsigned hops)
+{
+    struct fc_desc_objects links = fc_desc_objects_of(collector->describer, from, property);
+    for (uint32_t i = 0; i < links.count; i++)
+        add_party(collector, &links.items[i], role, hops);
 }
 
 /* Calls add_parties in a new traversal, so that a party can appear in several roles. */
@@ -192,19 +206,75 @@ static void add_providers(struct collector *collector)
     }
 }
 
-static void add_governing_law(struct collector *collector)
+static bool is_own_provider(struct fc_describer *describer, struct fc_desc_object *link)
+{
+    const struct fc_desc_node *node = fc_desc_node_of(describer, link);
+    const char *text = link->node ? fc_desc_id(link->node) : link->text;
+    for (uint32_t i = 0; i < describer->result->providers.count; i++) {
+        const struct fc_desc_agent *provider = &describer->result->providers.items[i];
+        const char *name = provider->names.count > 0 ? provider->names.items[0].text : NULL;
+        if (node ? provider->node == node->source
+                 : text && (fc_desc_compare(text, provider->iri) == 0 ||
+                            fc_desc_compare(text, name) == 0))
+            return true;
+    }
+    return false;
+}
+
+static void add_subcontractor(struct collector *collector, struct fc_desc_object *link)
+{
+    if (!is_none(link) && !is_own_provider(collector->describer, link))
+        add_party(collector, link, FC_JURISDICTION_SUBCONTRACTOR, CHAIN_HOPS_MAX);
+}
+
+/* The provider of a service that the offer depends on is a subcontractor. */
+static void add_dependency(struct collector *collector, const struct fc_walk_step *step)
 {
     struct fc_describer *describer = collector->describer;
-    const struct fc_desc_jurisdiction law = {.role = FC_JURISDICTION_LAW};
-    add_countries(collector, describer->subject, FC_PROPS(FC_PROP_JURISDICTION), law);
-    for (const enum fc_property *property = FC_PROPS(FC_PROP_LEGAL_DOCUMENT, FC_PROP_TERMS);
-         *property; property++) {
-        struct fc_desc_objects documents =
-            fc_desc_objects_of(describer, describer->subject, *property);
-        for (uint32_t i = 0; i < documents.count; i++)
-            add_countries(collector, fc_desc_node_of(describer, &documents.items[i]),
-                          FC_PROPS(FC_PROP_JURISDICTION), law);
+    const struct fc_desc_objects providers =
+        fc_desc_objects_of(describer, step->target, FC_PROP_PROVIDER);
+    if (step->target == describer->subject)
+        return;
+    for (uint32_t i = 0; i < providers.count; i++)
+        add_subcontractor(collector, &providers.items[i]);
+    if (providers.count == 0) {
+        add_jurisdiction(collector, (struct fc_desc_jurisdiction){
+                                        .role = FC_JURISDICTION_SUBCONTRACTOR,
+                                        .party = name_of(describer, step->object, step->target)});
+        step->object->unread = FC_UNREAD_JURISDICTION;
     }
+}
+
+/* A walk's visitor, for what may stand at any depth: dependencies, the owners and operators of
+ * sites, and the subcontractors of either. */
+static void add_deep_party(void *ctx, const struct fc_walk_step *step)
+{
+    const enum fc_property property = step->object->property;
+    const bool is_of_company = step->above && step->above->context == FC_WALK_COMPANY;
+    if (step->context == FC_WALK_HARMLESS || is_of_company)
+        return;
+    if (property == FC_PROP_DEPENDENCY)
+        add_dependency(ctx, step);
+    else if ((property == FC_PROP_OWNER && step->holder->is_site) ||
+             (property == FC_PROP_SUBCONTRACTOR && step->above))
+        add_subcontractor(ctx, step->object);
+}
+
+static void add_deep_transfer(void *ctx, const struct fc_walk_step *step)
+{
+    if (step->context != FC_WALK_HARMLESS && step->object->property == FC_PROP_TRANSFER &&
+        step->above && !is_none(step->object))
+        add_party(ctx, step->object, FC_JURISDICTION_TRANSFER, CHAIN_HOPS_MAX);
+}
+
+/* Any law that is not a party's governs some document of the offer. */
+static void add_governing_law(void *ctx, const struct fc_walk_step *step)
+{
+    const struct fc_desc_object *object = step->object;
+    if (step->context != FC_WALK_HARMLESS && object->property == FC_PROP_JURISDICTION &&
+        !object->is_placed)
+        add_countries(ctx, step->holder, FC_PROPS(FC_PROP_JURISDICTION),
+                      (struct fc_desc_jurisdiction){.role = FC_JURISDICTION_LAW});
 }
 
 /* Whether the entry gets jurisdictions at all. Services and companies always do. Other entries do
@@ -280,8 +350,12 @@ void fc_describe_jurisdictions(struct fc_describer *describer)
         return;
     add_providers(&collector);
     add_chain(&collector, describer->subject, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
+    fc_desc_walk(describer, add_deep_party, &collector);
     add_chain(&collector, describer->subject, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
-    add_governing_law(&collector);
+    if (fc_desc_any_has(describer, FC_PROP_TRANSFER))
+        fc_desc_walk(describer, add_deep_transfer, &collector);
+    if (fc_desc_any_has(describer, FC_PROP_JURISDICTION))
+        fc_desc_walk(describer, add_governing_law, &collector);
 
     if (collector.list.count > 1)
         qsort(collector.list.items, collector.list.count, sizeof(struct fc_desc_jurisdiction),

@@ -8,11 +8,14 @@
  *
  * Grafted statements may have links of their own, so the work proceeds in steps, each of which
  * follows the links that the previous one brought in. They are taken in sorted order, so that every
- * replica stops at the same link when a limit is reached. */
+ * replica stops at the same link when a limit is reached.
+ *
+ * A second round follows the links that can only reveal further sites, parties or laws. A label
+ * need not list the entries that it adds, and release 0.5 does not know it. */
 #include <stdlib.h>
 
 #include "store/model/codes/gazetteer.h"
-#include "store/model/description/describer.h"
+#include "store/model/description/walk.h"
 #include "store/model/document/country.h"
 #include "store/model/document/graft.h"
 #include "store/model/document/text.h"
@@ -54,6 +57,17 @@ static const uint8_t rules[FC_PROP_COUNT] = {
     [FC_PROP_SERVICE] = REQUIRED,
 };
 
+/* The properties whose targets bring countries. In the second round, such a target is looked up
+ * even if the document describes it too, and the values of both descriptions add up. */
+static const bool brings_countries[FC_PROP_COUNT] = {
+    [FC_PROP_PROVIDER] = true,     [FC_PROP_OWNER] = true,          [FC_PROP_PARTY] = true,
+    [FC_PROP_PARENT] = true,       [FC_PROP_SUBCONTRACTOR] = true,  [FC_PROP_TRANSFER] = true,
+    [FC_PROP_ADDRESS] = true,      [FC_PROP_HEADQUARTERS] = true,   [FC_PROP_COUNTRY] = true,
+    [FC_PROP_JURISDICTION] = true, [FC_PROP_LEGAL_DOCUMENT] = true, [FC_PROP_HOSTING] = true,
+    [FC_PROP_LOCATION] = true,     [FC_PROP_HOSTED_ON] = true,      [FC_PROP_PART] = true,
+    [FC_PROP_BACKUP] = true,       [FC_PROP_DEPENDENCY] = true,
+};
+
 struct link {
     const char *iri;
     const struct fc_stmt_node *node; /* NULL if the link is written as a string */
@@ -64,7 +78,8 @@ struct link {
 /* The state while one offer is assembled from its linked entries. */
 struct assembly {
     struct fc_describer *describer;
-    bool services_only;          /* follow only distributions and services */
+    bool services_only; /* follow only distributions and services */
+    bool is_second_round;
     struct fc_desc_list pending; /* the struct link items of the current step */
     struct fc_desc_list tried;   /* the IRIs looked up so far */
     /* Strings: the keys of grafted entries, the unresolved IRIs, and the issuers of grafted
@@ -130,14 +145,15 @@ static bool should_report_missing(const struct fc_desc_object *object,
         return !fc_desc_has(node, FC_PROP_TITLE);
     if (property == FC_PROP_PORTABILITY || property == FC_PROP_LEGAL_DOCUMENT)
         return object->node != NULL;
-    return rules[property] == REQUIRED;
+    return rules[property] == REQUIRED || property == FC_PROP_BACKUP ||
+           property == FC_PROP_DEPENDENCY;
 }
 
 /* Whether the IRI is that of a known country or town, which needs no entry. */
 static bool is_place(const struct link *link)
 {
-    const bool may_be_place =
-        link->property == FC_PROP_LOCATION || link->property == FC_PROP_HOSTING;
+    const bool may_be_place = link->property == FC_PROP_LOCATION ||
+                              link->property == FC_PROP_HOSTING || link->property == FC_PROP_BACKUP;
     return may_be_place &&
            (fc_country_of_site(fc_span_str(link->iri)) || fc_gazetteer_find(link->iri).country);
 }
@@ -153,15 +169,33 @@ static void queue_link(struct assembly *assembly, const struct fc_desc_object *o
         link.iri = target_of(assembly->describer, node->source);
     else if (!node && is_linkable_iri(object->text))
         link.iri = object->text;
+    if (!link.iri && node && assembly->is_second_round && brings_countries[link.property] &&
+        is_linkable_iri(node->source->id)) {
+        link.iri = node->source->id;
+        link.report_if_missing = false;
+    }
     if (link.iri && !is_place(&link))
         fc_desc_append(assembly->describer, &assembly->pending, &link, sizeof link);
 }
 
-static bool should_follow(const struct assembly *assembly, enum fc_property property)
+static enum link_rule rule_of(const struct assembly *assembly, const struct fc_desc_object *object)
 {
-    if (assembly->services_only)
-        return property == FC_PROP_DISTRIBUTION || property == FC_PROP_SERVICE;
-    return rules[property] != NOT_FOLLOWED;
+    const enum fc_property property = object->property;
+    if (assembly->services_only && property != FC_PROP_DISTRIBUTION && property != FC_PROP_SERVICE)
+        return NOT_FOLLOWED;
+    if (!assembly->is_second_round)
+        return rules[property];
+    if (fc_desc_is_harmless(object))
+        return NOT_FOLLOWED;
+    if (property == FC_PROP_BACKUP || property == FC_PROP_DEPENDENCY)
+        return REQUIRED;
+    if (rules[property] != NOT_FOLLOWED)
+        return rules[property];
+    /* Gaia-X gives every detail of an offer a credential of its own. Elsewhere, an unknown link may
+     * as well lead to a similar offer. */
+    const bool is_detail = (property == FC_PROP_OTHER || property == FC_PROP_EXPORT_MEANS) &&
+                           object->node && object->name->iri && strstr(object->name->iri, "gaia-x");
+    return is_detail ? OPTIONAL : PASS_THROUGH;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the depth */
@@ -173,15 +207,18 @@ static void find_links(struct assembly *assembly, struct fc_desc_node *from, uns
     /* Walk the offer's graph depth first, and queue every link that leads out of the document. */
     for (uint32_t i = 0; i < from->objects.count && depth < DEPTH_MAX; i++) {
         struct fc_desc_object *object = &from->objects.items[i];
-        if (!should_follow(assembly, object->property))
+        const enum link_rule rule = rule_of(assembly, object);
+        if (rule == NOT_FOLLOWED)
             continue;
         struct fc_desc_node *node =
             object->node ? object->node : fc_desc_node_of(describer, object);
-        if (node && node->visit_mark == describer->visit_mark)
+        const bool is_visited = node && node->visit_mark == describer->visit_mark;
+        /* In the second round, a node may have been passed through before its link is met. */
+        if (is_visited && (!assembly->is_second_round || node == describer->subject))
             continue;
-        if (rules[object->property] != PASS_THROUGH)
+        if (rule != PASS_THROUGH)
             queue_link(assembly, object, node);
-        if (node)
+        if (node && !is_visited)
             find_links(assembly, node, depth + 1);
     }
 }
@@ -229,14 +266,19 @@ static void leave_unresolved(struct assembly *assembly, const struct link *link,
         hit_limit || (link->report_if_missing && link->property == FC_PROP_LEGAL_DOCUMENT);
 }
 
+static bool adds_up(const struct fc_stmt_name *name)
+{
+    return brings_countries[fc_vocabulary_property(name).property];
+}
+
 static void graft_entry(struct assembly *assembly, const struct link *link,
                         const struct fc_linked_entry *entry)
 {
     struct fc_describer *describer = assembly->describer;
     /* The describer only reads the statements elsewhere, so const is cast away here. */
     struct fc_statements *statements = (struct fc_statements *)(uintptr_t)describer->statements;
-    const enum fc_err err =
-        fc_graft(statements, describer->arena, link->node, link->iri, entry->statements);
+    const enum fc_err err = fc_graft(statements, describer->arena, link->node, link->iri,
+                                     entry->statements, assembly->is_second_round ? adds_up : NULL);
     describer->failed |= err == FC_E_NOMEM;
     assembly->graft_count++;
     assembly->grafted_bytes += entry->statements.len;
@@ -264,6 +306,7 @@ static void follow_link(struct assembly *assembly, const struct link *link, unsi
         entry.statements.len > FC_SUPPLEMENT_BYTES_MAX - assembly->grafted_bytes)
         entry.statements.len = 0;
     /* Record the entry in the supplement that is being built, if there is one. */
+    entry.is_secondary = assembly->is_second_round;
     if (extras->supplement_out)
         fc_supplement_append(extras->supplement_out, &entry);
     if (entry.statements.len > 0)
@@ -309,9 +352,10 @@ static bool take_step(struct assembly *assembly, unsigned step)
 
     for (uint32_t i = 0; i < assembly->pending.count && !describer->failed; i++) {
         const struct link *link = &links[i];
-        /* Each node that refers to an IRI needs its own graft. A string is skipped if the previous
+        /* Each node that refers to an IRI needs one graft. A string is skipped if the previous
          * link has the same IRI. */
-        const bool repeated = i > 0 && !link->node && strcmp(link[-1].iri, link->iri) == 0;
+        const bool repeated = i > 0 && (!link->node || link->node == link[-1].node) &&
+                              strcmp(link[-1].iri, link->iri) == 0;
         if (repeated || was_tried(assembly, tried_before, link->iri))
             continue;
         if (assembly->tried.count == FC_LINK_LOOKUPS_MAX) {
@@ -327,6 +371,13 @@ static bool take_step(struct assembly *assembly, unsigned step)
     if (assembly->graft_count > grafts_before)
         fc_desc_remap_nodes(describer);
     return assembly->graft_count > grafts_before && describer->subject;
+}
+
+static void take_steps(struct assembly *assembly)
+{
+    unsigned step = 1;
+    while (take_step(assembly, step))
+        step++;
 }
 
 /* Adds the issuers of the grafted entries to `other_issuers`, except for the offer's own. */
@@ -356,9 +407,10 @@ void fc_describe_links(struct fc_describer *describer)
     if (!fc_document_is_offer(fc_span_str(about->kind)) && describer->class != FC_CLASS_PARTICIPANT)
         return;
 
-    unsigned step = 1;
-    while (take_step(&assembly, step))
-        step++;
+    take_steps(&assembly);
+    assembly.is_second_round = true;
+    if (describer->subject && !assembly.services_only)
+        take_steps(&assembly);
 
     about->has_links = assembly.tried.count > 0;
     if (!about->has_links)

@@ -170,6 +170,7 @@ struct mapping {
     struct fc_describer *describer;
     struct fc_desc_node *node;          /* NULL in the first pass */
     struct fc_property_meaning meaning; /* of the current property */
+    const struct fc_stmt_name *name;    /* likewise */
     /* `count` is the number of the node's objects so far. `position` is the number of ordered
      * values so far in the current property. */
     uint32_t count, position;
@@ -217,6 +218,7 @@ static void add_objects(struct mapping *mapping, const struct fc_stmt_value *val
             *object = (struct fc_desc_object){.text = node ? NULL : text,
                                               .language = node ? NULL : tag,
                                               .node = node,
+                                              .name = mapping->name,
                                               .position = ordered ? mapping->position : 0,
                                               .len = text ? (uint32_t)strlen(text) : 0,
                                               .synonym_rank = mapping->meaning.rank,
@@ -267,6 +269,7 @@ static void map_properties(struct fc_describer *describer, struct fc_desc_node *
                               ? fc_vocabulary_dialect_property(describer->dialect, &p->name)
                               : fc_desc_cache_property(describer->cache, &p->name);
         mapping.position = 0;
+        mapping.name = &p->name;
         if (mapping.meaning.misspelt)
             warn_misspelt(describer, p->name.iri, mapping.meaning.property);
         const bool is_plain_json = !p->name.iri; /* its arrays are ordered */

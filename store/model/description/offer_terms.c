@@ -71,6 +71,12 @@ const char *fc_jurisdiction_role_name(enum fc_jurisdiction_role role)
     return names[role];
 }
 
+const char *fc_unread_fact_name(enum fc_unread_fact fact)
+{
+    static const char *const names[] = {NULL, FC_UNREAD_FACT_TABLE(NAME)};
+    return names[fact];
+}
+
 const char *fc_exit_term_name(enum fc_exit_term term)
 {
     static const char *const names[] = {FC_EXIT_TERM_TABLE(NAME)};

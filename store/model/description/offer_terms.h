@@ -15,7 +15,7 @@ struct fc_desc_certificate {
     const char *auditor, *url;
     const char *valid_from, *valid_until;
     int32_t first_day, last_day; /* since 1970, both included; INT32_MIN and INT32_MAX if open */
-    bool inactive;               /* the document says that it is expired, revoked or the like */
+    bool inactive;               /* its status is not a good one, or a date cannot be read */
 };
 
 struct fc_desc_certificates {
@@ -79,6 +79,39 @@ struct fc_desc_jurisdictions {
     uint8_t none;     /* a bit for each role that the document explicitly denies */
     uint8_t unstated; /* a bit for each role that an offer is silent about */
     bool complete;    /* seat and headquarters are stated, and no stated country is unknown */
+};
+
+/* -- what was not understood ------------------------------------------------------------------- */
+
+/* The facts that a statement can put in doubt: X(id, name in the API). */
+#define FC_UNREAD_FACT_TABLE(X)                                                                    \
+    X(HOSTING, "hosting")                                                                          \
+    X(JURISDICTION, "jurisdiction")                                                                \
+    X(CERTIFICATE, "certificate")                                                                  \
+    X(PRICE, "price")                                                                              \
+    X(LIFECYCLE, "lifecycle")
+
+enum fc_unread_fact {
+    FC_UNREAD_NONE,
+#define FC_UNREAD_ID(id, name) FC_UNREAD_##id,
+    FC_UNREAD_FACT_TABLE(FC_UNREAD_ID)
+#undef FC_UNREAD_ID
+};
+
+const char *fc_unread_fact_name(enum fc_unread_fact fact);
+
+enum { FC_UNREAD_LISTED_MAX = 50 };
+
+/* A statement that counts against the offer, because its meaning or its role is not known. */
+struct fc_desc_unread {
+    enum fc_unread_fact fact;
+    const char *path; /* the properties that lead to it: "storageConfiguration/mirror/country" */
+    const char *text;
+};
+
+struct fc_desc_unreads {
+    const struct fc_desc_unread *items;
+    uint32_t count;
 };
 
 /* -- leaving ----------------------------------------------------------------------------------- */

@@ -154,6 +154,17 @@ static void read_prices(struct fc_describer *describer, const struct fc_desc_nod
                         const struct fc_desc_charge *parent_price, unsigned levels,
                         struct prices *out);
 
+/* A price whose status is unknown may be due all the same. Unless it is an alternative, it leaves
+ * an empty charge, so that its plan does not look cheaper without it. */
+static bool is_current(struct fc_describer *describer, const struct fc_desc_object *link,
+                       const struct fc_desc_node *node, struct prices *out)
+{
+    const struct fc_code *status = fc_desc_status(describer, node, FC_UNREAD_PRICE);
+    if (fc_desc_status_is_unknown(status) && link->property != FC_PROP_PLAN)
+        add_charge(describer, &out->ungrouped, (struct fc_desc_charge){0});
+    return !status;
+}
+
 /* Adds to `out` the prices of the nodes that `links` point to. `node_price` is the price that the
  * linking node states itself, perhaps without an amount.
  *
@@ -169,8 +180,7 @@ static void read_nested_prices(struct fc_describer *describer, struct fc_desc_ob
         const enum fc_property property = links.items[i].property;
         const struct fc_desc_node *node = fc_desc_node_of(describer, &links.items[i]);
         const uint32_t count_before = out->plans.count + out->ungrouped.count;
-        /* Skip a link back to the offer, and a price that is no longer current. */
-        if (node == describer->subject || fc_desc_lifecycle(describer, node))
+        if (node == describer->subject || !is_current(describer, &links.items[i], node, out))
             continue;
 
         /* The charges of an alternative are grouped at once, so that they do not combine with those

@@ -20,6 +20,7 @@ struct fc_linked_entry {
     struct fc_span key;        /* the linked entry's key */
     struct fc_hash commitment; /* the salted hash of its content, to detect changes */
     bool is_restricted;        /* the linked entry is encrypted for a group */
+    bool is_secondary;         /* only the second round of links.c reaches it */
     struct fc_span issuer;     /* of its credential; may be empty */
     /* Packed as in store/model/document/graft.h. Empty if a limit left them out. */
     struct fc_span statements;

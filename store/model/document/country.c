@@ -27,6 +27,21 @@ static const char *const code_aliases[][2] = {{"EL", "GR"},  {"UK", "GB"},  {"RO
                                               {"KOS", "XK"}, {"FXX", "FR"}, {"FX", "FR"},
                                               {"XKX", "XK"}};
 
+static const struct {
+    unsigned number;
+    const char *alpha2;
+} numbers[] = {
+#include "country_numbers.inc"
+};
+
+/* Subdivisions that have a country code of their own, and lie outside the EU and the EEA. */
+static const char *const territories[][2] = {
+    {"FR-BL", "BL"},  {"FR-977", "BL"}, {"FR-NC", "NC"},  {"FR-988", "NC"}, {"FR-PF", "PF"},
+    {"FR-987", "PF"}, {"FR-PM", "PM"},  {"FR-975", "PM"}, {"FR-TF", "TF"},  {"FR-984", "TF"},
+    {"FR-CP", "TF"},  {"FR-WF", "WF"},  {"FR-986", "WF"}, {"NL-AW", "AW"},  {"NL-CW", "CW"},
+    {"NL-SX", "SX"},  {"NL-BQ", "BQ"},  {"NL-BQ1", "BQ"}, {"NL-BQ2", "BQ"}, {"NL-BQ3", "BQ"},
+    {"DK-FO", "FO"},  {"DK-GL", "GL"},  {"NO-21", "SJ"}};
+
 const char *fc_country_alpha3(const char *alpha2)
 {
     for (size_t i = 0; i < COUNTRIES; i++)
@@ -111,6 +126,33 @@ const char *fc_country_find_by_name(struct fc_span text)
     return slot->offset ? countries[slot->country].alpha2 : NULL;
 }
 
+static const char *find_territory(const char *text)
+{
+    const struct fc_span code = fc_span_str(fc_iri_ok(text) ? fc_iri_local(text) : text);
+    if (code.len < strlen("FR-PF") || code.data[2] != '-')
+        return NULL;
+    for (size_t i = 0; i < sizeof territories / sizeof territories[0]; i++)
+        if (fc_ascii_eq(code, territories[i][0]))
+            return territories[i][1];
+    return NULL;
+}
+
+const char *fc_country_find_by_number(struct fc_span text)
+{
+    unsigned number = 0;
+    if (text.len < 2 || text.len > 3) /* a JSON number has lost its leading zero */
+        return NULL;
+    for (size_t i = 0; i < text.len; i++) {
+        if (!fc_ascii_digit(text.data[i]))
+            return NULL;
+        number = (10 * number) + (text.data[i] - '0');
+    }
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
+        if (numbers[i].number == number)
+            return numbers[i].alpha2;
+    return NULL;
+}
+
 static bool is_blank(uint8_t c)
 {
     return c <= ' ';
@@ -133,7 +175,9 @@ const char *fc_country_find(struct fc_span text)
 
     /* fc_country_code extracts what looks like a code, such as "DE" from "DE-BY". If no country has
      * that code, the text may still be a name, like the Estonian "Tai". */
-    const char *alpha2 = fc_country_code(copy, code) ? by_code(code) : NULL;
+    const char *alpha2 = find_territory(copy);
+    if (!alpha2 && fc_country_code(copy, code))
+        alpha2 = by_code(code);
     if (alpha2)
         return alpha2;
     return fc_country_find_by_name(fc_span_str(fc_iri_ok(copy) ? fc_iri_local(copy) : copy));
@@ -147,20 +191,27 @@ static bool is_one_of(struct fc_span text, const char *const *words)
     return false;
 }
 
+bool fc_country_is_continent(struct fc_span text)
+{
+    static const char *const names[] = {"Europe", "Europa", NULL};
+    size_t start = text.len;
+    while (start > 0 && text.data[start - 1] != '/' && text.data[start - 1] != '#')
+        start--;
+    return is_one_of(fc_ascii_trim(fc_span_from(text, start)), names);
+}
+
 const char *fc_country_of_site(struct fc_span text)
 {
     static const char *const eea_names[] = {
         "EEA", "EEE", "EWR", "EU/EEA", "European Economic Area", "European Economic Area (EEA)",
         NULL};
-    static const char *const europe_names[] = {"Europe", "Europa", NULL};
     text = fc_ascii_trim(text);
     if (by_alpha2(text))
         return by_alpha2(text);
     if (is_one_of(text, eea_names))
         return "EEA";
     /* The table has "Europe" as a name of the EU, but a site in Europe may be outside it. */
-    if (is_one_of(text, europe_names) || fc_span_ends(text, "/EUROPE") ||
-        fc_span_ends(text, "/Europe"))
+    if (fc_country_is_continent(text))
         return NULL;
     if (fc_ascii_eq(text, "USA"))
         return "US";

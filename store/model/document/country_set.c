@@ -12,6 +12,21 @@ static const char members[EEA_MEMBERS][3] = {
     "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE",
     "IT", "LT", "LU", "LV", "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK", "IS", "LI", "NO"};
 
+/* Parts of member states that have country codes of their own: Åland, and the outermost regions. */
+static const char regions[][2][3] = {{"AX", "FI"}, {"GF", "FR"}, {"GP", "FR"}, {"MF", "FR"},
+                                     {"MQ", "FR"}, {"RE", "FR"}, {"YT", "FR"}};
+
+enum { REGIONS = sizeof regions / sizeof regions[0] };
+
+/* Returns the member state that a region belongs to, or else the code itself. */
+static const char *state_of(const char *code)
+{
+    for (size_t i = 0; i < REGIONS; i++)
+        if (strcmp(regions[i][0], code) == 0)
+            return regions[i][1];
+    return code;
+}
+
 /* Returns 0 if the code is not that of a group. */
 static size_t member_count(const char *code)
 {
@@ -68,7 +83,7 @@ bool fc_country_set_has(const struct fc_country_set *set, const char *code)
     for (size_t i = 0; i < count; i++)
         if (!has_country(set, members[i]))
             return false;
-    return count > 0 || has_country(set, code);
+    return count > 0 || has_country(set, code) || has_country(set, state_of(code));
 }
 
 const char *fc_country_part(const char *code, size_t index)
@@ -78,17 +93,32 @@ const char *fc_country_part(const char *code, size_t index)
     const size_t count = member_count(code);
     if (index <= count)
         return members[index - 1];
+    size_t rest = index - count;
+    for (size_t i = 0; i < REGIONS; i++)
+        if ((count > 0 || strcmp(regions[i][1], code) == 0) && --rest == 0)
+            return regions[i][0];
     /* The EEA also contains the EU as a whole. */
-    return count == EEA_MEMBERS && index == count + 1 ? "EU" : NULL;
+    return count == EEA_MEMBERS && rest == 1 ? "EU" : NULL;
 }
 
 bool fc_country_is_in(const char *code, const char *group)
 {
     const size_t count = member_count(group);
+    if (strcmp(code, group) == 0)
+        return true;
+    code = state_of(code);
     if (strcmp(code, group) == 0 || (count == EEA_MEMBERS && strcmp(code, "EU") == 0))
         return true;
     for (size_t i = 0; i < count && is_alpha2(code); i++)
         if (members[i][0] == code[0] && members[i][1] == code[1])
             return true;
     return false;
+}
+
+bool fc_countries_are_in(const char *const *codes, size_t count, const char *group)
+{
+    for (size_t i = 0; i < count; i++)
+        if (!fc_country_is_in(codes[i], group))
+            return false;
+    return true;
 }

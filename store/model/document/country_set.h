@@ -1,5 +1,6 @@
 /* Sets of countries. The functions take ISO 3166-1 alpha-2 codes. They also take the codes of two
- * groups, "EU" and "EEA", which stand for all their member states. */
+ * groups, "EU" and "EEA", which stand for all their member states. Åland and the outermost regions
+ * count as part of their member states too. */
 #ifndef FC_STORE_MODEL_DOCUMENT_COUNTRY_SET_H
 #define FC_STORE_MODEL_DOCUMENT_COUNTRY_SET_H
 
@@ -20,12 +21,13 @@ bool fc_country_set_read(struct fc_country_set *set, struct fc_span list);
 /* For "EU" or "EEA", returns whether the set has all the members. */
 bool fc_country_set_has(const struct fc_country_set *set, const char *code);
 
-/* Lists the codes that `code` covers, one per call. Index 0 gives `code` itself. For a group, the
- * following indexes give its members, and for "EEA" finally "EU". Returns NULL after the last
- * code. */
+/* Lists the codes that `code` covers, one per call. Index 0 gives `code` itself. The following
+ * indexes give a group's members, then the regions, and for "EEA" finally "EU". Returns NULL after
+ * the last code. */
 const char *fc_country_part(const char *code, size_t index);
 
 /* Whether `code` is `group`, or lies wholly inside it. */
 bool fc_country_is_in(const char *code, const char *group);
+bool fc_countries_are_in(const char *const *codes, size_t count, const char *group);
 
 #endif

@@ -131,6 +131,7 @@ struct packed_node {
     struct fc_span statements;
     const char *id;
     struct fc_stmt_node *target; /* its node in the document; NULL until something refers to it */
+    bool is_described;           /* by the document already */
 };
 
 struct grafter {
@@ -139,6 +140,7 @@ struct grafter {
     struct packed_node *nodes; /* all `count` packed nodes; the first is the root */
     uint32_t count;
     struct fc_stmt_list queue; /* packed nodes whose statements are to be added */
+    fc_graft_filter *adds_up;  /* may be NULL */
 };
 
 static bool is_ok(const struct grafter *grafter)
@@ -169,7 +171,7 @@ static struct fc_stmt_name unpack_name(struct fc_unpack *in)
 }
 
 /* Returns the document's node for a packed one, creating it on first use. Its statements are queued
- * unless the document already describes it. */
+ * if it can receive any. */
 static struct fc_stmt_node *find_or_add_target(struct grafter *grafter, struct packed_node *node)
 {
     if (node->target)
@@ -182,7 +184,8 @@ static struct fc_stmt_node *find_or_add_target(struct grafter *grafter, struct p
     if (!draft)
         return NULL;
     node->target = &draft->node;
-    if (!draft->node.properties && !draft->is_subject && !draft->is_credential)
+    node->is_described = draft->node.properties != NULL;
+    if ((!node->is_described || grafter->adds_up) && !draft->is_subject && !draft->is_credential)
         fc_stmt_append(&grafter->builder, &grafter->queue, node);
     return node->target;
 }
@@ -234,15 +237,17 @@ static void add_types(struct grafter *grafter, struct fc_stmt_node *node)
 /* Adds the packed properties that the node lacks, and skips the others. `original` is the node
  * before any were added. Each new property is linked in after the previous new one, and in front of
  * the original list. */
-static void add_properties(struct grafter *grafter, struct fc_stmt_node *node)
+static void add_properties(struct grafter *grafter, const struct packed_node *packed)
 {
+    struct fc_stmt_node *node = packed->target;
     struct fc_unpack *in = &grafter->in;
     const struct fc_stmt_node original = *node;
     const struct fc_stmt_property **link = &node->properties;
     for (uint32_t left = fc_unpack_array(in, 0, UINT32_MAX); left > 0 && is_ok(grafter); left--) {
         fc_unpack_array(in, 2, 2);
         const struct fc_stmt_name name = unpack_name(in);
-        if (fc_stmt_values_named(&original, name.local)) {
+        const bool is_new = !packed->is_described && !fc_stmt_values_named(&original, name.local);
+        if (!is_new && !(grafter->adds_up && grafter->adds_up(&name))) {
             (void)fc_unpack_any(in);
             continue;
         }
@@ -292,12 +297,13 @@ static void graft_nodes(struct grafter *grafter, const struct fc_stmt_node *anch
         const struct packed_node *node = grafter->queue.items[i];
         fc_unpack_init(&grafter->in, node->statements);
         add_types(grafter, node->target);
-        add_properties(grafter, node->target);
+        add_properties(grafter, node);
     }
 }
 
 enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
-                     const struct fc_stmt_node *anchor, const char *iri, struct fc_span packed)
+                     const struct fc_stmt_node *anchor, const char *iri, struct fc_span packed,
+                     fc_graft_filter *adds_up)
 {
     /* Resume building the document. Its statements are const only for their readers. The list of
      * nodes is given no spare capacity, so the first append copies it. Text number 1 makes the
@@ -308,7 +314,8 @@ enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
                     .nodes = {(const void **)(uintptr_t)statements->nodes, statements->node_count,
                               statements->node_count},
                     .copy_bytes_left = SIZE_MAX,
-                    .text_number = 1}};
+                    .text_number = 1},
+        .adds_up = adds_up};
     const char *copy = fc_arena_copy(arena, packed);
     if (!copy)
         return FC_E_NOMEM;

@@ -15,6 +15,8 @@
 FC_MUST_USE enum fc_err fc_graft_pack(const struct fc_statements *statements,
                                       const struct fc_stmt_node *root, struct fc_buf *out);
 
+typedef bool fc_graft_filter(const struct fc_stmt_name *property);
+
 /* Adds the output of fc_graft_pack to `statements`. The anchor is `anchor` or, if that is NULL, the
  * node with the id `iri`, which is created if necessary.
  *
@@ -22,9 +24,12 @@ FC_MUST_USE enum fc_err fc_graft_pack(const struct fc_statements *statements,
  * yet. Any other node that the document already describes stays as it is. Existing nodes keep their
  * numbers. `packed` is copied into `arena`, which must be the document's.
  *
+ * If `adds_up` is not NULL, the properties that it accepts are added to both kinds of node even if
+ * they have them. A node can then have two properties of one name.
+ *
  * Fails with FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
                                  const struct fc_stmt_node *anchor, const char *iri,
-                                 struct fc_span packed);
+                                 struct fc_span packed, fc_graft_filter *adds_up);
 
 #endif

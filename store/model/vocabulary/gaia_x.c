@@ -60,6 +60,8 @@ static const struct fc_vocabulary_row gaia_x_properties[] = {
     {FC_PROP_HOSTING, "locationAddress"},
     {FC_PROP_LOCATION, "location"},
     {FC_PROP_HOSTED_ON, "hostedOn datacenterAllocation region availabilityZone"},
+    {FC_PROP_BACKUP, "backupLocation"},
+    {FC_PROP_DEPENDENCY, "dependsOn"},
     {FC_PROP_SCOPE, "serviceScope"},
     {FC_PROP_RELEASED, "digitalServiceOfferingLaunchDate"},
     {FC_PROP_VALID_UNTIL, "expirationDateTime digitalServiceOfferingEndDate"},

@@ -23,6 +23,7 @@
     X(HVD_CATEGORY, "high-value category")                                                         \
     X(CATEGORY, "service category")                                                                \
     X(LIFECYCLE, "lifecycle status")                                                               \
+    X(SELLABLE, "whether it is for sale")                                                          \
     X(IDENTIFIER, "identifier")                                                                    \
     X(SOURCE, "source")                                                                            \
     X(VERSION, "version")                                                                          \
@@ -109,6 +110,8 @@
     X(HOSTING, "where the data is stored")                                                         \
     X(LOCATION, "location")                                                                        \
     X(HOSTED_ON, "resource that hosts it")                                                         \
+    X(BACKUP, "place of backups")                                                                  \
+    X(DEPENDENCY, "service that it depends on")                                                    \
     X(PLACE, "place covered")                                                                      \
     X(SCOPE, "scope, which may be a country")                                                      \
     X(GEOMETRY, "geometry")                                                                        \

@@ -12,6 +12,7 @@ static const struct fc_vocabulary_row tm_forum_properties[] = {
     {FC_PROP_DESCRIPTION, "description"},
     {FC_PROP_THEME, "category"},
     {FC_PROP_LIFECYCLE, "lifecycleStatus"},
+    {FC_PROP_SELLABLE, "isSellable"},
     {FC_PROP_CHARACTERISTIC, "productSpecCharacteristic prodSpecCharValueUse"},
     {FC_PROP_CHARACTERISTIC_VALUE,
      "productSpecCharacteristicValue characteristicValueSpecification"},

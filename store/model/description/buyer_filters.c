@@ -1,0 +1,89 @@
+#include "store/model/description/buyer_filters.h"
+
+#include "store/model/document/country_set.h"
+#include "store/util/append.h"
+
+struct fc_price_classes fc_desc_price_classes(const struct fc_description *about)
+{
+    const bool has_cost = about->main_charge && about->main_charge->value > 0;
+    /* `about->free` is what the document states: yes, no or nothing. The offer is free if it says
+     * so and its main charge does not contradict that, or if any of its plans is free. */
+    bool is_free = about->free == FC_DESC_YES && !has_cost;
+    bool is_on_request = false;
+    for (uint32_t i = 0; i < about->plans.count; i++) {
+        const struct fc_desc_plan *plan = &about->plans.items[i];
+        is_free |= fc_desc_plan_is_free(plan);
+        for (uint32_t k = 0; k < plan->count; k++)
+            is_on_request |= plan->charges[k].on_request;
+    }
+    return (struct fc_price_classes){.is_free = is_free || about->is_partly_free,
+                                     .is_paid = has_cost || about->is_partly_free ||
+                                                (about->free == FC_DESC_NO && !is_free),
+                                     .is_on_request = is_on_request,
+                                     .is_wholly_free = is_free && !has_cost};
+}
+
+bool fc_desc_has_buyer_filters(const struct fc_description *about)
+{
+    return strcmp(about->kind, "service") == 0 ||
+           about->hosting_only.count + about->jurisdiction_only.count > 0;
+}
+
+static void add_filter(struct fc_buf *out, const char *name, const char *value)
+{
+    fc_buf_format(out, "%s%s:%s", out->len > 0 ? " " : "", name, value);
+}
+
+static void add_set(struct fc_buf *out, const char *name, struct fc_desc_strings codes)
+{
+    static const char *const groups[] = {"EU", "EEA"};
+    if (codes.count == 0)
+        return;
+    for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++) {
+        if (fc_countries_are_in(codes.items, codes.count, groups[i])) {
+            add_filter(out, name, groups[i]);
+            return;
+        }
+    }
+    add_filter(out, name, codes.items[0]);
+    for (uint32_t i = 1; i < codes.count; i++)
+        fc_buf_format(out, ",%s", codes.items[i]);
+}
+
+static void add_certificates(struct fc_buf *out, struct fc_desc_certificates certificates,
+                             uint64_t now_ms)
+{
+    struct fc_buf added = {0}; /* the addresses of schemes; there are few */
+    for (uint32_t i = 0; i < certificates.count; i++) {
+        const struct fc_code *scheme = certificates.items[i].scheme;
+        const struct fc_code *const *known = (const struct fc_code *const *)(void *)added.data;
+        bool is_new = scheme != NULL;
+        for (size_t k = 0; is_new && k < added.len / sizeof *known; k++)
+            is_new = known[k] != scheme;
+        if (!is_new ||
+            fc_desc_certificate_state(&certificates.items[i], now_ms) != FC_VALIDITY_CURRENT)
+            continue;
+        fc_buf_append(&added, (const void *)&scheme, sizeof *known);
+        add_filter(out, "certified", scheme->code);
+    }
+    fc_buf_finish(&added);
+}
+
+void fc_desc_buyer_filters(const struct fc_description *about, uint64_t now_ms, struct fc_buf *out)
+{
+    const struct fc_price_classes price = fc_desc_price_classes(about);
+    add_set(out, "hosting-only", about->hosting_only);
+    add_set(out, "jurisdiction-only", about->jurisdiction_only);
+    add_certificates(out, about->certificates, now_ms);
+    if (price.is_free)
+        add_filter(out, "price", "free");
+    if (price.is_paid)
+        add_filter(out, "price", "paid");
+    if (price.is_on_request)
+        add_filter(out, "price", "on-request");
+    for (uint32_t i = 0; i < about->categories.count; i++)
+        add_filter(out, "category", about->categories.items[i].code->code);
+    if (fc_desc_has_exit_terms(about))
+        add_filter(out, "exit", "stated");
+    add_filter(out, "lifecycle", about->lifecycle ? about->lifecycle->code : "current");
+}

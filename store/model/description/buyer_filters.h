@@ -1,0 +1,23 @@
+/* Which of the buyers' filters an offer passes by its own description. Attestations are not part of
+ * that. */
+#ifndef FC_STORE_MODEL_DESCRIPTION_BUYER_FILTERS_H
+#define FC_STORE_MODEL_DESCRIPTION_BUYER_FILTERS_H
+
+#include "store/model/description/description.h"
+
+/* The values of the filter `price:`. An offer with a free and a paid plan has both. */
+struct fc_price_classes {
+    bool is_free, is_paid, is_on_request;
+    bool is_wholly_free; /* it is free, and its main charge costs nothing */
+};
+
+struct fc_price_classes fc_desc_price_classes(const struct fc_description *about);
+
+/* Whether the entry is a service, or passes an "-only" filter. */
+bool fc_desc_has_buyer_filters(const struct fc_description *about);
+
+/* Appends the filters as a query, separated by spaces: "hosting-only:EU certified:c5". None has a
+ * space of its own. A set of countries is given as "EU" or "EEA" where it lies within that. */
+void fc_desc_buyer_filters(const struct fc_description *about, uint64_t now_ms, struct fc_buf *out);
+
+#endif
