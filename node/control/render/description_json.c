@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "node/control/render/attestations.h"
+#include "node/control/render/buyer_filters_json.h"
 #include "node/control/render/citation.h"
 #include "node/control/render/description.h"
 #include "store/model/codes/schemes.h"
@@ -447,6 +448,8 @@ enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc
         fc_json_bool(json, "links_cut", true);
     put_strings(&writer, "other_issuers", about->other_issuers);
     put_strings(&writer, "warnings", about->warnings);
+    if (err == FC_OK)
+        err = fc_buyer_filters_json(json, about, files->now_ms);
     fc_json_end(json);
     if (err == FC_OK)
         err = fc_buf_check(&citation);

@@ -6,6 +6,7 @@
 #include "node/control/render/citation.h"
 #include "node/control/render/description.h"
 #include "node/os/terminal.h"
+#include "store/model/description/buyer_filters.h"
 
 struct printer {
     FILE *out;
@@ -140,11 +141,24 @@ static void print_file(void *ctx, const struct fc_desc_distribution *file)
     fputc('\n', printer->out);
 }
 
+static void print_buyer_filters(const struct fc_files *files, FILE *out)
+{
+    struct fc_buf filters = {0};
+    if (!fc_desc_has_buyer_filters(files->about))
+        return;
+    fc_desc_buyer_filters(files->about, files->now_ms, &filters);
+    (void)fprintf(out, "%-14s", "passes");
+    fc_terminal_put_unwrapped(out, fc_buf_span(&filters));
+    (void)fputc('\n', out);
+    fc_buf_finish(&filters);
+}
+
 enum fc_err fc_description_print(struct fc_files *files, FILE *out)
 {
     const struct fc_description *about = files->about;
     struct printer printer = {out, about->language, ""};
     struct fc_buf citation = {0};
+    print_buyer_filters(files, out);
     print_licenses(&printer, about->licenses);
     print_values(&printer, "rights", about->rights);
     print_values(&printer, "legislation", about->legislation);

@@ -32,7 +32,8 @@
     X(SUSPENDED, "suspended", true, "signature.suspended")                                         \
     X(CREDENTIAL_REVOKED, "credential_revoked", true, "signature.revoked")                         \
     X(IMPOSED_KEYS, "imposed_keys", true, "flag.imposed_keys")                                     \
-    X(IMPOSED_KEYS_EARLIER, "imposed_keys_earlier", false, "flag.imposed_keys_earlier")
+    X(IMPOSED_KEYS_EARLIER, "imposed_keys_earlier", false, "flag.imposed_keys_earlier")            \
+    X(UNAVAILABLE, "unavailable", false, NULL)
 
 enum fc_warning {
 #define FC_WARNING_ID(id, ...) FC_WARNING_##id,
@@ -40,7 +41,7 @@ enum fc_warning {
 #undef FC_WARNING_ID
 };
 
-enum { FC_WARNINGS = FC_WARNING_IMPOSED_KEYS_EARLIER + 1 };
+enum { FC_WARNINGS = FC_WARNING_UNAVAILABLE + 1 };
 
 struct fc_warning_definition {
     const char *name;

@@ -2,7 +2,10 @@
 
 #include <stdlib.h>
 
+#include "node/control/render/buyer_filters_json.h"
 #include "node/control/rpc/withheld.h"
+#include "node/os/clock.h"
+#include "store/model/description/document.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
@@ -386,6 +389,17 @@ static enum fc_err verdict_json(struct fc_json *json, struct fc_document_validat
     return FC_OK;
 }
 
+static enum fc_err buyer_filters_json(struct fc_json *json, const struct fc_planned_offer *offer)
+{
+    struct fc_document document;
+    enum fc_err err = fc_document_check(NULL, offer->document, &document, NULL);
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_OK;
+    err = fc_buyer_filters_json(json, &document.about, fc_clock_wall_ms());
+    fc_document_finish(&document);
+    return err;
+}
+
 /* Writes the offers that would be added or changed, with their differences from the published
  * versions. */
 static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan *plan,
@@ -418,6 +432,8 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
                                             (struct fc_span[]){existing->document, offer->document},
                                             &plan->options.locale);
         }
+        if (err == FC_OK)
+            err = buyer_filters_json(json, offer);
         if (err == FC_OK && validator)
             err = verdict_json(json, validator, offer, &counts);
         fc_json_end(json);

@@ -72,6 +72,7 @@ void fc_row_add_card(struct fc_row_builder *builder, const char *text, uint32_t 
 void fc_row_price(struct fc_row_builder *builder);
 void fc_row_hosting(struct fc_row_builder *builder);
 void fc_row_jurisdictions(struct fc_row_builder *builder);
+void fc_row_not_understood(struct fc_row_builder *builder);
 void fc_row_exit_terms(struct fc_row_builder *builder);
 void fc_row_categories(struct fc_row_builder *builder);
 

@@ -386,6 +386,7 @@ static const struct definition definitions[] = {
     {"locations", FC_ROW_LINES, fc_row_hosting, .on_card = true},
     {"jurisdiction", FC_ROW_LINES, fc_row_jurisdictions, .on_card = true,
      .command_label = "jurisdiction"},
+    {"not_understood", FC_ROW_LINES, fc_row_not_understood, .command_label = "unclear"},
     {"category", FC_ROW_LIST, fc_row_categories, .on_card = true, .command_label = "categories"},
     {"exit", FC_ROW_LINES, fc_row_exit_terms, .on_card = true, .command_label = "exit"},
     {"audience", FC_ROW_LIST, VALUES(audiences, NAME)},
@@ -438,9 +439,9 @@ enum { DEFINITION_COUNT = sizeof definitions / sizeof definitions[0] };
  * needs. */
 static const char *const *key_fact_names(const struct fc_description *description)
 {
-    static const char *const service[] = {"lifecycle",    "price",  "locations",
-                                          "jurisdiction", "labels", "provider_attested",
-                                          "not_counted",  NULL};
+    static const char *const service[] = {"lifecycle",    "price",          "locations",
+                                          "jurisdiction", "labels",         "provider_attested",
+                                          "not_counted",  "not_understood", NULL};
     static const char *const licensed[] = {"lifecycle", "license",   "access_rights", "modified",
                                            "published", "frequency", "period",        "coverage",
                                            "price",     NULL};

@@ -249,6 +249,25 @@ void fc_row_jurisdictions(struct fc_row_builder *builder)
         fc_row_add_card(builder, on_card, 0);
 }
 
+/* Tells the buyer why the offer may fail a filter that its other rows seem to pass. */
+void fc_row_not_understood(struct fc_row_builder *builder)
+{
+    static const char *const labels[] = {[FC_UNREAD_HOSTING] = "field.locations",
+                                         [FC_UNREAD_JURISDICTION] = "field.jurisdiction",
+                                         [FC_UNREAD_CERTIFICATE] = "field.labels",
+                                         [FC_UNREAD_PRICE] = "field.price",
+                                         [FC_UNREAD_LIFECYCLE] = "field.lifecycle"};
+    const struct fc_desc_unreads list = builder->description->not_understood;
+    for (uint32_t i = 0; i < list.count; i++) {
+        const struct fc_desc_unread *unread = &list.items[i];
+        const char *text = fc_row_join(builder, message(builder, labels[unread->fact]), ": ",
+                                       unread->text[0] ? unread->text : "?");
+        fc_row_add(builder, (struct fc_row_item){.text = text, .note = unread->path});
+    }
+    if (list.count > 0)
+        builder->basis = message(builder, "basis.not_understood");
+}
+
 /* -- exit terms and categories ----------------------------------------------------------------- */
 
 /* Adds the terms for leaving the service, such as its notice period. Each URL becomes a link, and a

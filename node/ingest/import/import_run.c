@@ -161,6 +161,7 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
 
     enum fc_err err = FC_OK;
     if (run->harvest->dry_run) {
+        run->harvest->publisher->filter_notes.lists_all = true;
         fc_batch_warn(run->batch, iri, &prepared->metadata);
         if (compared->lookup_err == FC_OK)
             fc_label_warnings_preview(run->harvest->publisher, iri, compared->document);

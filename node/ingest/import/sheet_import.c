@@ -231,6 +231,10 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
     preview(run, offer->change == FC_SHEET_ADDED ? "added" : "changed", offer);
     if (!run->silent && run->plan->dry_run && offer->change != FC_SHEET_ADDED)
         fc_label_warnings_preview(run->publisher, offer->key, offer->document);
+    run->publisher->filter_notes.lists_all = run->plan->dry_run;
+    if (!run->silent)
+        fc_filter_notes_add_document(&run->publisher->filter_notes, &run->publisher->reporter,
+                                     offer->document);
     if (run->result->dry)
         return FC_OK;
 

@@ -276,7 +276,11 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
 
 void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_document *document)
 {
+    struct fc_publisher *publisher = batch->config.publisher;
     fc_document_warnings_add(&batch->warnings, place, document);
+    if (publisher)
+        fc_filter_notes_add(&publisher->filter_notes, &publisher->reporter, document->key,
+                            &document->about);
 }
 
 static enum fc_err add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,

@@ -50,6 +50,7 @@ static enum fc_err warn_blocked(void *ctx, const struct fc_block *block)
 void fc_publisher_close(struct fc_publisher *publisher)
 {
     char until[FC_DATE_TEXT_BYTES];
+    fc_filter_notes_close(&publisher->filter_notes, &publisher->reporter);
     uint64_t until_ms = fc_publisher_held_until(publisher);
     if (until_ms) {
         fc_report_warning(

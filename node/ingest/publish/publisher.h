@@ -7,6 +7,7 @@
 
 #include "node/control/cli/client.h"
 #include "node/control/rpc/write_request.h"
+#include "node/ingest/publish/filter_notes.h"
 #include "node/ingest/publish/label_warnings.h"
 #include "node/ingest/publish/reporter.h"
 #include "node/state/home/author.h"
@@ -34,6 +35,7 @@ struct fc_publisher {
     bool is_unattended;          /* see struct fc_write; set it after opening */
     char full[200];              /* which quota an entry did not fit into, and what helps; "" */
     struct fc_label_warnings *labels; /* NULL until something is sent or previewed */
+    struct fc_filter_notes filter_notes;
 };
 
 /* Says so when others hold back what was signed, when entries are blocked, and what

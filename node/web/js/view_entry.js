@@ -1,6 +1,7 @@
 /* One entry: what it says, who says so, and whether that is so. */
 import { entryLink, entryPath, get, getBytes, Problem, WITH_ROWS } from "./api.js";
 import { areaMap } from "./area_map.js";
+import { passedFilters } from "./buyer_filters.js";
 import { h, icon, replace, save, say } from "./dom.js";
 import { documentView, read } from "./document_view.js";
 import { cardFacts } from "./card_facts.js";
@@ -33,7 +34,7 @@ function flags(meta, participant) {
   if (decisionOn(meta, participant) === "lifted") list.push(notice("info", h("strong", {}, t("withheld.lifted")), h("p", {}, t("withheld.lifted_text"))));
   else if (meta.content === "refused") list.push(notice("warn", h("strong", {}, t("withheld.title")), h("p", {}, t("withheld.text")), meta.withheld && h("p", {}, whyWithheld(meta.withheld))));
   if (meta.status !== "active") list.push(notice(meta.status === "revoked" ? "bad" : "warn", h("p", {}, t(`flag.${meta.status}`, { name: participant.name }))));
-  if (meta.description?.lifecycle) list.push(notice("warn", h("p", {}, t("flag.lifecycle"))));
+  if (![undefined, "unavailable", "unknown"].includes(meta.description?.lifecycle)) list.push(notice("warn", h("p", {}, t("flag.lifecycle"))));
   if (meta.warnings.includes("invalid_signature")) list.push(notice("bad", h("p", {}, t("flag.invalid_signature"))));
   if (participant.contested) list.push(contestedNotice(participant));
   if (participant.imposed_keys) list.push(imposedMark(participant).notice);
@@ -302,7 +303,8 @@ function blocks(meta, description, about, participant, signal) {
 export function previewOf({ description, about, rows }, participant, signal) {
   const { text, language } = textFor(description.titles, description.language);
   const preview = h("div", { class: "stack" }, h("div", { class: "row" }, kindBadge(about?.kind)),
-    text && h("h2", { class: "title", lang: language }, h("bdi", {}, text)), blocks({ description, rows }, description, about ?? {}, participant, signal));
+    text && h("h2", { class: "title", lang: language }, h("bdi", {}, text)), passedFilters(description.passes),
+    blocks({ description, rows }, description, about ?? {}, participant, signal));
   for (const link of preview.querySelectorAll("a:not([target])")) link.removeAttribute("href");
   return preview;
 }

@@ -3,6 +3,7 @@
  * It shows the plan that the node returns (node/http/offers/sheet_plan.c). `plan.problems` are the problems found
  * while reading the cells. `plan.offers` are the offers to add or change, each with its violations of the
  * federation's rules in `results`. `plan.columns` says which RDF property each column fills. */
+import { filterList, unreadList } from "../../js/buyer_filters.js";
 import { h, icon } from "../../js/dom.js";
 import { current, number, t } from "../../js/i18n.js";
 import { labelOf } from "../../js/labels.js";
@@ -286,6 +287,11 @@ function changesOf({ offers }, group) {
     { title: t("field.name"), show: (it) => h("bdi", {}, it.title || it.key) },
     { title: t("offers.row"), show: rowOf },
     { title: t("nav.changes"), show: (it) => (it.change === "added" ? t("source.new") : differencesOf(it, group)) },
+    shown.some((it) => it.passes) && { title: t("field.passes"), show: (it) => filterList(it.passes) },
+    shown.some((it) => it.not_understood) && {
+      title: t("field.not_understood"),
+      show: (it) => unreadList(it.not_understood),
+    },
     shown.some((it) => it.verdict) && {
       title: t("facet.name.conforms"),
       show: (it) => verdictBadge(BADGE_STATES.get(it.verdict) ?? it.verdict),
