@@ -1,8 +1,7 @@
 /* Reads a certificate from a cell: "ISO 27001 (auditor: NAME, from DATE, until DATE, URL)". */
+#include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
-
-#define EXAMPLE "ISO 27001 (auditor: NAME, from 2026-01-31, until 2029-01-30, https://…)"
 
 enum { KEYWORD_BYTES = 48 };
 enum detail { AUDITOR, FROM, UNTIL, DETAIL_URL, DETAIL_COUNT };
@@ -191,43 +190,74 @@ static void add_auditor_and_link(struct fc_sheet_model *model,
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "issuedBy", fc_sheet_link_to(auditor));
 }
 
-/* Parses "NAME (DETAILS)" into a schema:Certification node. If the brackets hold no recognised
- * detail, they stay part of the name, so "ISO 27001 (planned)" does not count as ISO 27001. */
-bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+/* Splits "NAME (DETAILS)", and returns the name. If the brackets hold no recognised detail, they
+ * stay part of the name, so "ISO 27001 (planned)" does not count as ISO 27001. */
+static struct fc_span split_certificate(const struct fc_sheet_item *item,
+                                        struct certificate *certificate)
+{
+    struct fc_span text = fc_span_str(item->text), name = text, inside;
+    *certificate = (struct certificate){0};
+    if (!scheme_of(text) && fc_sheet_split_brackets(text, &name, &inside))
+        *certificate = read_details(&item->reading->model, inside);
+    if (has_details(certificate) && name.len > 0)
+        return name;
+    *certificate = (struct certificate){0};
+    return text;
+}
+
+/* Makes a schema:Certification node. */
+static bool new_certificate(const struct fc_sheet_item *item, const char *name,
+                            struct certificate certificate, struct fc_sheet_statement *value)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    struct fc_span text = fc_span_str(item->text), name = text, inside;
-    struct certificate certificate = {0};
-    if (!scheme_of(text) && fc_sheet_split_brackets(text, &name, &inside))
-        certificate = read_details(model, inside);
-    if (!has_details(&certificate) || name.len == 0) {
-        name = text;
-        certificate = (struct certificate){0};
-    } else if (certificate.unclear) {
-        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
-                        "it is unclear what \"%.60s\" says about the certificate: write it like %s",
-                        certificate.unclear, EXAMPLE);
-        return false;
-    }
-
-    const struct fc_code *scheme = scheme_of(name);
-    struct fc_sheet_item named = *item;
-    named.text = fc_sheet_copy_text(model, name);
-    if (!scheme)
-        fc_sheet_report_unclear(&named, "is not a known scheme",
-                                "if it is one, separate certificates with semicolons, and write "
-                                "each like " EXAMPLE);
-    /* A bare number, like the second item of "ISO 27001, 27017", gets its scheme's full name. */
-    if (scheme && fc_span_is_made_of(name, "0123456789:-"))
-        named.text = scheme->name;
     /* The cell's hyperlink belongs to the certificate if the cell lists no other. */
     if (!certificate.values[DETAIL_URL] && item->cell->link[0] &&
         strcmp(item->text, item->cell->text) == 0)
         certificate.values[DETAIL_URL] = fc_sheet_parse_url(model, item->cell->link);
 
     struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Certification");
-    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", named.text);
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", name);
     add_auditor_and_link(model, &certificate, node);
     *value = fc_sheet_link_to(node);
     return add_dates(item, &certificate, node);
+}
+
+static bool is_scheme(struct fc_span text)
+{
+    return scheme_of(text) != NULL;
+}
+
+bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                                struct fc_span *remainder)
+{
+    struct certificate certificate;
+    const struct fc_span name = split_certificate(item, &certificate);
+    if (certificate.unclear) {
+        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
+                        "it is unclear what \"%.60s\" says about the certificate: write it like %s",
+                        certificate.unclear, FC_SHEET_CERTIFICATE_EXAMPLE);
+        return false;
+    }
+    *remainder = fc_sheet_remainder(name, is_scheme);
+    if (remainder->len > 0)
+        return true;
+    /* A bare number, like the second item of "ISO 27001, 27017", gets its scheme's full name. */
+    const char *text = fc_span_is_made_of(name, "0123456789:-")
+                           ? scheme_of(name)->name
+                           : fc_sheet_copy_text(&item->reading->model, name);
+    return new_certificate(item, text, certificate, value);
+}
+
+/* The certificate of an unlisted scheme keeps its details. */
+bool fc_sheet_certificate_as_text(const struct fc_sheet_item *item,
+                                  struct fc_sheet_statement *value)
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    struct certificate certificate;
+    const char *name = fc_sheet_copy_text(model, split_certificate(item, &certificate));
+    if (certificate.unclear)
+        return new_certificate(item, item->text, (struct certificate){0}, value);
+    if (is_scheme(fc_span_str(name)))
+        name = fc_sheet_mark_unclear(model, name);
+    return new_certificate(item, name, certificate, value);
 }

@@ -133,6 +133,12 @@ static inline bool fc_sheet_is_buyers_field(enum fc_sheet_field_id id)
     return id >= FC_COL_PRICE_UNIT && id <= FC_COL_VALID_UNTIL;
 }
 
+/* Whether buyers rely on the field: it is the price, its currency, or one of the buyers' fields. */
+static inline bool fc_sheet_makes_promise(enum fc_sheet_field_id id)
+{
+    return id >= FC_COL_PRICE && id <= FC_COL_VALID_UNTIL;
+}
+
 /* The buyers' fields that datasets and APIs do not have. */
 static inline bool fc_sheet_is_service_field(enum fc_sheet_field_id id)
 {

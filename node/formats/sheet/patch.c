@@ -17,6 +17,7 @@ struct value {
     /* `is_new`: it comes from the cells and is not yet in the entry. `is_kept`: an item in the
      * cells stands for it. */
     bool is_new, is_kept;
+    bool is_misread; /* an earlier release read its text differently, so no item stands for it */
 };
 
 struct patch {
@@ -119,6 +120,8 @@ static struct value *keep_matching(const struct patch *patch, const char *text)
     struct value *first = NULL;
     for (struct value *value = patch->values; value; value = value->next) {
         const struct fc_sheet_node *node = value->statement->node;
+        if (value->is_misread)
+            continue;
         if (strcmp(value->shown, text) == 0 ||
             (node && node->iri && strcmp(node->iri, text) == 0)) {
             value->is_kept = true;
@@ -157,13 +160,14 @@ static struct value *keep_reformatted(const struct patch *patch, const struct fc
     return NULL;
 }
 
-static bool parse_item(const struct patch *patch, const struct fc_sheet_cell *cell,
-                       const char *text, struct fc_sheet_statement *value)
+/* Looks for a company that differs only in the order of its countries. */
+static struct value *keep_same_company(const struct patch *patch, const char *shown)
 {
-    const struct fc_sheet_item item = {patch->reading, patch->field, cell, text};
-    if (fc_sheet_is_service_value(patch->field))
-        return fc_sheet_parse_service_value(&item, value);
-    return fc_sheet_parse_item(patch->reading, patch->field, cell, text, value);
+    for (const struct value *each = patch->values; each; each = each->next)
+        if (!each->is_misread && each->statement->node &&
+            fc_sheet_is_same_company(each->shown, shown))
+            return keep_matching(patch, each->shown);
+    return NULL;
 }
 
 /* Returns the value that an item stands for, adding it if it is new. Returns NULL on error. */
@@ -183,13 +187,16 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
     /* The item may be another spelling of a value that is already listed. Parse it, and compare
      * again: by IRI, by its rendered text, and as a reformatted number or date. */
     struct fc_sheet_statement *parsed = fc_sheet_alloc(model, sizeof *parsed);
-    if (!parsed || !parse_item(patch, cell, item, parsed))
+    if (!parsed || !fc_sheet_read_value(
+                       &(struct fc_sheet_item){patch->reading, patch->field, cell, item}, parsed))
         return NULL;
     parsed->language = patch->language;
     const char *shown = fc_sheet_render_value(model, patch->field, parsed);
     value = keep_matching(patch, parsed->node && parsed->node->iri ? parsed->node->iri : shown);
     if (!value)
         value = keep_matching(patch, shown);
+    if (!value && fc_sheet_fields[patch->field].type == FC_VALUE_COMPANY)
+        value = keep_same_company(patch, shown);
     if (!value)
         value = keep_reformatted(patch, cell, item, shown);
     if (value)
@@ -339,6 +346,33 @@ static bool apply_patch(const struct patch *patch)
     return changed;
 }
 
+static bool is_exported(const struct fc_sheet_reading *reading)
+{
+    return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
+}
+
+/* Whether an earlier release took a value from a sheet and misread it. Importing that sheet again
+ * corrects the value, but an unedited export changes nothing. */
+static bool is_misread(const struct patch *patch, const struct value *old)
+{
+    if (fc_sheet_fields[patch->field].type != FC_VALUE_COMPANY ||
+        patch->reading->model.origin != FC_ORIGIN_SHEET || is_exported(patch->reading))
+        return false;
+    return old->statement->node && fc_sheet_company_is_misread(old->statement, old->shown);
+}
+
+/* Whether the only cell is exactly what an export would write. */
+static bool is_unedited(const struct patch *patch, const struct fc_sheet_cell *cells)
+{
+    if (!patch->values || !cells || cells->next)
+        return false;
+    for (const struct value *old = patch->values; old; old = old->next)
+        if (old->is_misread)
+            return false;
+    return strcmp(cells->text, fc_sheet_render_cell(&patch->reading->model, patch->node,
+                                                    patch->field, patch->language)) == 0;
+}
+
 bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                           const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells)
 {
@@ -354,15 +388,12 @@ bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node
         if (!fc_sheet_is_in_language(slot->field, each, patch.language))
             continue;
         const char *shown = fc_sheet_render_value(model, slot->field, each);
-        if (shown[0])
-            append_value(&patch, each, shown);
+        struct value *old = shown[0] ? append_value(&patch, each, shown) : NULL;
+        if (old)
+            old->is_misread = is_misread(&patch, old);
     }
 
-    /* A cell that is exactly what an export would write has not been edited. */
-    if (patch.values && cells && !cells->next &&
-        strcmp(cells->text, fc_sheet_render_cell(model, node, slot->field, patch.language)) == 0)
-        return false;
-    if (!read_cells(&patch, cells) || !apply_patch(&patch))
+    if (is_unedited(&patch, cells) || !read_cells(&patch, cells) || !apply_patch(&patch))
         return false;
     fc_sheet_record_change(reading, slot->heading);
     return true;

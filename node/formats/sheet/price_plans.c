@@ -3,6 +3,7 @@
  *
  * One plan, the main plan, has its own columns ("Price", "Currency" and so on), which show no name.
  * All others are listed by name in the column "Other plans". */
+#include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
@@ -48,14 +49,34 @@ bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_she
     return unlisted > 0;
 }
 
-const char *fc_sheet_read_unit(const struct fc_sheet_item *item)
+static bool is_unit(struct fc_span text)
+{
+    char unit[FC_LOCAL_BYTES];
+    return fc_sheet_normalise_unit(text, unit);
+}
+
+bool fc_sheet_parse_unit(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                         struct fc_span *remainder)
 {
     char unit[FC_LOCAL_BYTES];
     if (fc_sheet_normalise_unit(fc_span_str(item->text), unit))
-        return fc_sheet_copy_text(&item->reading->model, fc_span_str(unit));
-    fc_sheet_report_unclear(item, "is not a known unit",
-                            "prices can be compared per month, year, hour or GB-month");
-    return item->text;
+        *value =
+            fc_sheet_literal(fc_sheet_copy_text(&item->reading->model, fc_span_str(unit)), "", "");
+    else
+        *remainder = fc_sheet_remainder(fc_span_str(item->text), is_unit);
+    return true;
+}
+
+/* Returns the standard form of a plan's unit. For an unknown one, it warns and returns the text. */
+static const char *read_plan_unit(const struct fc_sheet_item *item, const char *text)
+{
+    char unit[FC_LOCAL_BYTES];
+    const bool is_known = fc_sheet_normalise_unit(fc_span_str(text), unit);
+    if (!is_known)
+        fc_sheet_report(item->reading, item->cell, "unclear_value", true,
+                        "\"%.80s\" is not a known unit, and is kept as text: " FC_SHEET_UNIT_REMEDY,
+                        text);
+    return fc_sheet_copy_text(&item->reading->model, fc_span_str(is_known ? unit : text));
 }
 
 /* A price or a set-up fee. In an array `charges[2]`, element 0 is the price and element 1 is the
@@ -95,9 +116,13 @@ static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const str
 
 /* Parses the set-up fee of the main plan. A currency in its text is ignored here, because
  * offer_price.c stores that on the plan. */
-bool fc_sheet_parse_fee(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+bool fc_sheet_parse_price(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                          struct fc_span *remainder)
 {
     struct charge charge;
+    *remainder = fc_span_str("");
+    if (item->field == FC_COL_PRICE)
+        return fc_sheet_parse_item(item->reading, item->field, item->cell, item->text, value);
     if (!read_charge(item, item->text, &charge))
         return false;
     if (charge.unit[0] && !fc_sheet_is_once(charge.unit)) {
@@ -163,9 +188,11 @@ static bool read_charges(const struct fc_sheet_item *item, const char *text,
     return false;
 }
 
-bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                         struct fc_span *remainder)
 {
     struct fc_sheet_model *model = &item->reading->model;
+    *remainder = fc_span_str("");
     const char *colon = strrchr(item->text, ':');
     struct charge charges[2] = {0};
     /* A name is required, because a plan without one would be taken for the main plan. */
@@ -181,14 +208,14 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
         return false;
 
     struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Offer");
-    const struct fc_sheet_item unit = {item->reading, item->field, item->cell, charges[0].unit};
     const struct fc_span name = fc_span(item->text, (size_t)(colon - item->text));
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name",
                       fc_sheet_copy_text(model, fc_ascii_trim(name)));
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charges[0].amount);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "priceCurrency", currency);
-    if (unit.text[0])
-        fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", fc_sheet_read_unit(&unit));
+    if (charges[0].unit[0])
+        fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText",
+                          read_plan_unit(item, charges[0].unit));
     if (charges[1].amount.text)
         fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "priceSpecification",
                                new_fee(model, &charges[1]));

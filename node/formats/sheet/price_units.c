@@ -6,6 +6,7 @@
  * things that are bought singly, such as "server" or "device". */
 #include <stdio.h>
 
+#include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
 
@@ -68,13 +69,23 @@ static bool is_filler(struct fc_span word)
            fc_local_parse_currency(word, currency);
 }
 
+bool fc_sheet_unit_has_loose_end(struct fc_span text)
+{
+    struct fc_span rest = text, last = take_word(&rest);
+    for (struct fc_span word = take_word(&rest); word.len > 0; word = take_word(&rest))
+        last = word;
+    return fc_sheet_from_first_sign(text).len > 0 ||
+           (last.len < text.len && !find_term(last) && is_filler(last));
+}
+
 /* Writes the standard form of a unit, and returns false if the text is not a known unit. The text
  * is first looked up as a whole, and then word by word. */
 bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
 {
     const struct fc_code *period = NULL, *full_match = find_term(text);
     struct fc_span quantity = {0};
-    if (text.len >= FC_LOCAL_BYTES / 2 || (full_match && !full_match->family))
+    if (text.len >= FC_LOCAL_BYTES / 2 || (full_match && !full_match->family) ||
+        fc_sheet_unit_has_loose_end(text))
         return false;
     if (full_match && strcmp(full_match->code, "item") != 0) {
         (void)snprintf(out, FC_LOCAL_BYTES, "%s", full_match->code);

@@ -1,9 +1,10 @@
 /* Parses and renders the cells that describe a service. A certificate, a company or a price plan is
  * a node in the entry, and one item of text in a cell. The model owns all strings that are
- * allocated here. The fc_sheet_parse_* functions return false after reporting an error. */
+ * allocated here. Functions that make a value return false after reporting an error. */
 #ifndef FC_NODE_FORMATS_SHEET_SERVICE_H
 #define FC_NODE_FORMATS_SHEET_SERVICE_H
 
+#include "node/formats/sheet/country_names.h"
 #include "node/formats/sheet/reading.h"
 #include "node/formats/sheet/service_terms.h"
 #include "node/formats/sheet/service_words.h"
@@ -16,6 +17,15 @@ struct fc_sheet_item {
     const struct fc_sheet_cell *cell;
     const char *text;
 };
+
+/* Converts an item to an RDF value. If a part of its text is not understood, the parser sets
+ * `*remainder` to that part instead, and remainder.c makes the value with an *_as_text function. */
+typedef bool fc_sheet_parser(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                             struct fc_span *remainder);
+
+#define FC_SHEET_CERTIFICATE_EXAMPLE                                                               \
+    "ISO 27001 (auditor: NAME, from 2026-01-31, until 2029-01-30, https://…)"
+#define FC_SHEET_UNIT_REMEDY "prices can be compared per month, year, hour or GB-month"
 
 /* Local names of properties, with a space on each side. The first list has those whose value is a
  * country. The second has those that link to a node, such as an address, that has a country. */
@@ -42,15 +52,19 @@ const char *fc_sheet_plain_spaces(struct fc_sheet_model *model, const char *text
 void fc_sheet_add_text(struct fc_sheet_model *model, struct fc_sheet_node *node,
                        const char *predicate, const char *text);
 
-/* Warns that an item is published as it was typed, and says what to write instead. */
-void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause,
-                             const char *remedy);
+/* Appends a word that no code list knows. Text that a lookup would still accept needs it, because
+ * lookups ignore signs, at least on nodes of earlier releases. */
+const char *fc_sheet_mark_unclear(struct fc_sheet_model *model, const char *text);
 
 /* -- price_units.c ----------------------------------------------------------------------------- */
 
 /* Writes a unit's standard form: "month" for "pro Monat", or "GB-month" for "€/GB/mois". Returns
  * false if a word is unknown. */
 bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES]);
+
+/* Whether a unit has a sign or ends in a preposition, as "month ?" and "month ZA" do. The code list
+ * ignores both. */
+bool fc_sheet_unit_has_loose_end(struct fc_span text);
 
 /* Writes the part of "250 €/month" before its unit, and returns the unit; "" if there is none. */
 const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES]);
@@ -70,10 +84,6 @@ size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator);
 
 /* Splits "NAME (DETAILS)". Returns false if the text does not end with brackets. */
 bool fc_sheet_split_brackets(struct fc_span text, struct fc_span *name, struct fc_span *details);
-
-/* Returns the code of the country that the text names, or "EU" or "EEA". Returns NULL if it names
- * none. */
-const char *fc_sheet_find_country(struct fc_span text);
 
 /* Whether the text is like "Inc." or "GmbH", which may follow a comma within a name. */
 bool fc_sheet_is_legal_form(struct fc_span text);
@@ -122,17 +132,21 @@ const char *fc_sheet_render_fee(const struct fc_sheet_node *node);
  * else the first. Returns NULL if there is no plan. */
 struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subject);
 
-/* -- certificates.c, countries.c, price_plans.c ------------------------------------------------ */
+/* -- certificates.c, companies.c, countries.c, price_plans.c ----------------------------------- */
 
-bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
-bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
-bool fc_sheet_parse_company(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
-bool fc_sheet_parse_fee(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
-bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
+fc_sheet_parser fc_sheet_parse_certificate, fc_sheet_parse_company, fc_sheet_parse_country,
+    fc_sheet_parse_price, fc_sheet_parse_plan, fc_sheet_parse_unit;
 
-/* Returns the standard form of a price unit. For an unknown one, it warns and returns the item's
- * text. */
-const char *fc_sheet_read_unit(const struct fc_sheet_item *item);
+bool fc_sheet_certificate_as_text(const struct fc_sheet_item *item,
+                                  struct fc_sheet_statement *value);
+bool fc_sheet_company_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
+bool fc_sheet_country_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
+
+/* Whether two texts give one company the same countries, in any order. */
+bool fc_sheet_is_same_company(const char *a, const char *b);
+
+/* Whether a published company promises more than `shown`, its text in a cell, would today. */
+bool fc_sheet_company_is_misread(const struct fc_sheet_statement *value, const char *shown);
 
 /* Whether the column "Price" may describe this plan. An unnamed plan always qualifies. A named one
  * does only if all plans are named and `others`, the cells of "Other plans", do not list it. */
@@ -141,13 +155,18 @@ bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_she
 
 /* -- service_values.c -------------------------------------------------------------------------- */
 
-/* Converts an item to an RDF value. Its field must be one for which fc_sheet_is_service_value is
- * true. */
-bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
-                                  struct fc_sheet_statement *value);
+fc_sheet_parser fc_sheet_parse_category, fc_sheet_parse_link, fc_sheet_parse_note,
+    fc_sheet_parse_rule, fc_sheet_parse_status;
+
+bool fc_sheet_category_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
 
 /* If `added` is an edit of `old`, gives it the statements of `old` that no cell shows. */
 void fc_sheet_copy_hidden_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                                   const struct fc_sheet_node *old, struct fc_sheet_node *added);
+
+/* -- remainder.c ------------------------------------------------------------------------------- */
+
+/* Converts an item of any field to an RDF value. */
+bool fc_sheet_read_value(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
 
 #endif

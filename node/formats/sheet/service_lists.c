@@ -3,10 +3,7 @@
  * items: listed certification schemes, countries, or companies with a country. So "DE, FR and IT"
  * is three items. But "ISO 27001, in progress" must not become a claim to that certificate, nor
  * "Acme, Inc." two companies. */
-#include <stdio.h>
-
 #include "node/formats/sheet/service.h"
-#include "store/model/document/country.h"
 #include "store/util/ascii.h"
 
 enum {
@@ -51,28 +48,6 @@ static bool is_certificate(struct fc_span text)
     struct fc_span name, inside;
     return fc_code_find(FC_CODES_SCHEME, text) ||
            (fc_sheet_split_brackets(text, &name, &inside) && fc_code_find(FC_CODES_SCHEME, name));
-}
-
-const char *fc_sheet_find_country(struct fc_span text)
-{
-    if (text.len == 0)
-        return NULL;
-    const char *code = fc_country_of_site(text);
-    if (code)
-        return code;
-    const uint8_t *word = memmem(text.data, text.len, " and ", strlen(" and "));
-    if (word && text.len < COUNTRY_BYTES) { /* the table has "Bosnia & Herzegovina" */
-        char name[COUNTRY_BYTES];
-        const struct fc_span rest = fc_span_from(text, (size_t)(word - text.data) + strlen(" and"));
-        (void)snprintf(name, sizeof name, "%.*s &%.*s", (int)(word - text.data), text.data,
-                       (int)rest.len, rest.data);
-        code = fc_country_find_by_name(fc_span_str(name));
-    }
-    if (code)
-        return code;
-    if (fc_service_word_is(text, "EU"))
-        return "EU";
-    return fc_service_word_is(text, "EEA") ? "EEA" : NULL;
 }
 
 bool fc_sheet_is_legal_form(struct fc_span text)

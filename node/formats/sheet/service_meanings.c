@@ -29,6 +29,10 @@ bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *i
      * to the general test. */
     if (means_none(item) && type != FC_VALUE_COUNTRY)
         return true;
+    /* Where silence passes a filter, a question mark must not: it is an unknown value. */
+    if (strcmp(item, "?") == 0 &&
+        (type == FC_VALUE_COUNTRY || type == FC_VALUE_COMPANY || type == FC_VALUE_STATUS))
+        return false;
     /* A placeholder such as "n/a" is empty. So is the status "active", which is not stored. */
     return fc_local_is_placeholder(item) ||
            (type == FC_VALUE_STATUS && fc_service_word_is(fc_span_str(item), "active"));

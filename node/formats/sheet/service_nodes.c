@@ -1,6 +1,7 @@
 /* Helpers for the small nodes that stand for the items in a service's cells. */
 #include "node/formats/sheet/service.h"
 #include "store/model/document/text.h"
+#include "store/util/append.h"
 
 bool fc_sheet_has_predicate(const struct fc_sheet_statement *statement, const char *names)
 {
@@ -53,9 +54,9 @@ void fc_sheet_add_text(struct fc_sheet_model *model, struct fc_sheet_node *node,
         fc_sheet_add_statement(model, node, predicate, fc_sheet_literal(text, "", ""));
 }
 
-void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause,
-                             const char *remedy)
+const char *fc_sheet_mark_unclear(struct fc_sheet_model *model, const char *text)
 {
-    fc_sheet_report(item->reading, item->cell, "unclear_value", true,
-                    "\"%.80s\" %s, and is kept as text: %s", item->text, cause, remedy);
+    struct fc_buf marked = {0};
+    fc_buf_format(&marked, "%s (unclear)", text);
+    return fc_sheet_adopt_buf(model, &marked);
 }

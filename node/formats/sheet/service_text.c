@@ -62,7 +62,8 @@ static const char *render_company(struct fc_sheet_model *model, const struct fc_
     const char *name = label ? label->text : node->iri;
     const char *countries = render_country(model, node);
     struct fc_buf text = {0};
-    if (!name || !countries[0])
+    /* A company that was kept as text has that text as one of its countries. */
+    if (!name || !countries[0] || (strpbrk(name, "([,") && strstr(countries, name)))
         return name ? name : countries;
     fc_buf_format(&text, "%s (%s)", name, countries);
     return fc_sheet_adopt_buf(model, &text);

@@ -1,16 +1,41 @@
-/* Parses the values in a service's cells. The simple types are handled here, and the others are
- * passed to their own files. */
+/* Parses the simple values in a service's cells. The other types have their own files. */
+#include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service.h"
 #include "store/util/append.h"
 
-static const char *read_status(const struct fc_sheet_item *item)
+static bool is_status(struct fc_span text)
+{
+    char copy[FC_HEADING_BYTES];
+    (void)snprintf(copy, sizeof copy, "%.*s", (int)text.len, text.data);
+    return fc_service_word_is(text, "active") || fc_sheet_find_status(copy);
+}
+
+bool fc_sheet_parse_status(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                           struct fc_span *remainder)
 {
     const struct fc_code *code = fc_sheet_find_status(item->text);
-    if (!code)
-        fc_sheet_report_unclear(item, "is not a status",
-                                "write active, retired, withdrawn, obsolete, deprecated or "
-                                "discontinued");
-    return code ? code->code : item->text;
+    *remainder = fc_sheet_remainder(fc_span_str(item->text), is_status);
+    *value = fc_sheet_literal(code ? code->code : item->text, "", "");
+    return true;
+}
+
+/* An unlisted category is an ordinary value, so only a sign is left over. */
+bool fc_sheet_parse_category(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                             struct fc_span *remainder)
+{
+    *remainder = fc_sheet_from_first_sign(fc_span_str(item->text));
+    return remainder->len > 0 ||
+           fc_sheet_parse_item(item->reading, item->field, item->cell, item->text, value);
+}
+
+bool fc_sheet_category_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    const bool looks_listed = fc_code_find(FC_CODES_CATEGORY, fc_span_str(item->text)) != NULL;
+    *value = fc_sheet_link_to(fc_sheet_node(model, NULL, NULL));
+    fc_sheet_add_text(model, value->node, "http://www.w3.org/2000/01/rdf-schema#label",
+                      looks_listed ? fc_sheet_mark_unclear(model, item->text) : item->text);
+    return true;
 }
 
 static const char *odrl_iri(struct fc_sheet_model *model, const char *name)
@@ -22,16 +47,14 @@ static const char *odrl_iri(struct fc_sheet_model *model, const char *name)
 
 /* Builds an ODRL policy with one rule. For example, "no resale" becomes [ odrl:prohibition [
  * odrl:action odrl:sell ] ]. */
-static bool parse_rule(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+bool fc_sheet_parse_rule(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                         struct fc_span *remainder)
 {
     struct fc_sheet_model *model = &item->reading->model;
     const struct fc_service_rule *rule = fc_sheet_find_rule(item->text);
     if (!rule) {
-        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
-                        "\"%.80s\" is not a listed rule: use rules such as \"no resale\", \"no "
-                        "commercial use\" or \"credit the source\", and put others under \"Terms\"",
-                        item->text);
-        return false;
+        *remainder = fc_span_str(item->text);
+        return true;
     }
     struct fc_sheet_node *rule_node = fc_sheet_node(model, NULL, NULL);
     fc_sheet_add_statement(
@@ -44,63 +67,37 @@ static bool parse_rule(const struct fc_sheet_item *item, struct fc_sheet_stateme
     return true;
 }
 
-static struct fc_sheet_statement read_link(const struct fc_sheet_item *item)
+bool fc_sheet_parse_link(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                         struct fc_span *remainder)
 {
     struct fc_sheet_model *model = &item->reading->model;
     const char *url = fc_sheet_parse_url(model, item->text);
     if (!url && item->cell->link[0])
         url = fc_sheet_parse_url(model, item->cell->link);
     if (url)
-        return fc_sheet_link_to(fc_sheet_node(model, url, NULL));
-    fc_sheet_report_unclear(item, "is not a URL", "write a link like https://example.org/terms");
-    return fc_sheet_literal(item->text, "", "");
+        *value = fc_sheet_link_to(fc_sheet_node(model, url, NULL));
+    else
+        *remainder = fc_span_str(item->text);
+    return true;
 }
 
 /* Reads free text, such as a period or a charge. A bare number other than 0 gets the unit from the
  * brackets in its heading, as in "Notice period (days)". */
-static const char *read_note(const struct fc_sheet_item *item)
+bool fc_sheet_parse_note(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
+                         struct fc_span *remainder)
 {
     const char *unit = item->cell->column->meaning.note;
     struct fc_buf text = {0};
     double number;
+    *value = fc_sheet_literal(item->text, "", "");
     if (!fc_local_parse_number(item->text, &number, NULL) || number == 0)
-        return item->text;
+        return true;
     if (!unit[0]) {
-        fc_sheet_report_unclear(item, "has no unit", "add one, as in 30 days or 50 EUR");
-        return item->text;
+        *remainder = fc_span_str(item->text);
+        return true;
     }
     fc_buf_format(&text, "%s %s", item->text, unit);
-    return fc_sheet_adopt_buf(&item->reading->model, &text);
-}
-
-bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
-                                  struct fc_sheet_statement *value)
-{
-    const enum fc_sheet_value_type type = fc_sheet_fields[item->field].type;
-    /* Start with the literal "none". The simple types at the end replace only its text. */
-    *value = fc_sheet_literal(FC_SERVICE_NONE, "", "");
-    if (fc_sheet_is_none(item->field, item->text))
-        return true;
-    if (item->field == FC_COL_SETUP_FEE)
-        return fc_sheet_parse_fee(item, value);
-    if (type == FC_VALUE_PLAN)
-        return fc_sheet_parse_plan(item, value);
-    if (type == FC_VALUE_CERTIFICATE)
-        return fc_sheet_parse_certificate(item, value);
-    if (type == FC_VALUE_COUNTRY)
-        return fc_sheet_parse_country(item, value);
-    if (type == FC_VALUE_COMPANY)
-        return fc_sheet_parse_company(item, value);
-    if (type == FC_VALUE_RULE)
-        return parse_rule(item, value);
-    if (type == FC_VALUE_LINK)
-        *value = read_link(item);
-    else if (type == FC_VALUE_UNIT)
-        value->text = fc_sheet_read_unit(item);
-    else if (type == FC_VALUE_STATUS)
-        value->text = read_status(item);
-    else
-        value->text = read_note(item);
+    value->text = fc_sheet_adopt_buf(&item->reading->model, &text);
     return true;
 }
 

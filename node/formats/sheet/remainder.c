@@ -1,0 +1,91 @@
+/* Decides what happens to an item in a buyers' column that is not understood in full.
+ *
+ * Each parser returns its remainder: the part of the item that it did not consume. A remark outside
+ * the item, as in its heading, is a remainder too. Any remainder may deny the rest, so the item is
+ * then published as text, which passes no filter that promises something, and a warning says so. */
+#include "node/formats/sheet/service.h"
+#include "store/model/description/offer_terms.h"
+#include "store/util/append.h"
+
+static bool unit_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    const char *text = item->text;
+    if (fc_sheet_unit_has_loose_end(fc_span_str(text)) &&
+        fc_price_unit_find(fc_span_str(text)) != FC_PER_OTHER)
+        text = fc_sheet_mark_unclear(&item->reading->model, text);
+    *value = fc_sheet_literal(text, "", "");
+    return true;
+}
+
+static bool literal_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    *value = fc_sheet_literal(item->text, "", "");
+    return true;
+}
+
+/* The reader of each type. An item of a type without `as_text` cannot be published as text, so its
+ * remainder is an error. A type without `parse` is read by fc_sheet_parse_item. */
+static const struct reader {
+    fc_sheet_parser *parse;
+    bool (*as_text)(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
+    const char *problem, *remedy;
+} readers[FC_VALUE_CODE + 1] = {
+    [FC_VALUE_UNIT] = {fc_sheet_parse_unit, unit_as_text, "is not a known unit",
+                       FC_SHEET_UNIT_REMEDY},
+    [FC_VALUE_PRICE] = {fc_sheet_parse_price, literal_as_text},
+    [FC_VALUE_PLAN] = {fc_sheet_parse_plan},
+    [FC_VALUE_CERTIFICATE] = {fc_sheet_parse_certificate, fc_sheet_certificate_as_text,
+                              "is not a known scheme",
+                              "if it is one, separate certificates with semicolons, and write each "
+                              "like " FC_SHEET_CERTIFICATE_EXAMPLE},
+    [FC_VALUE_COUNTRY] = {fc_sheet_parse_country, fc_sheet_country_as_text, "is not a country",
+                          "write a country's name or two-letter code, EU or EEA"},
+    [FC_VALUE_COMPANY] = {fc_sheet_parse_company, fc_sheet_company_as_text,
+                          "is not one company with its country",
+                          "write each like Acme Inc. (US), separate them with semicolons, or "
+                          "write \"none\""},
+    [FC_VALUE_NOTE] = {fc_sheet_parse_note, literal_as_text, "has no unit",
+                       "add one, as in 30 days or 50 EUR"},
+    [FC_VALUE_LINK] = {fc_sheet_parse_link, literal_as_text, "is not a URL",
+                       "write a link like https://example.org/terms"},
+    [FC_VALUE_RULE] = {fc_sheet_parse_rule, NULL, "is not a listed rule",
+                       "use rules such as \"no resale\", \"no commercial use\" or \"credit the "
+                       "source\", and put others under \"Terms\""},
+    [FC_VALUE_STATUS] = {fc_sheet_parse_status, literal_as_text, "is not a status",
+                         "write active, retired, withdrawn, obsolete, deprecated or discontinued"},
+    [FC_VALUE_CODE] = {fc_sheet_parse_category, fc_sheet_category_as_text, "is not a category",
+                       "write only its name, such as Object storage"},
+};
+
+static void report_remainder(const struct fc_sheet_item *item, const struct reader *reader,
+                             struct fc_span remainder)
+{
+    const bool is_kept = reader->as_text != NULL;
+    const char *outcome = is_kept ? ", and is kept as text" : "";
+    if (remainder.len == strlen(item->text))
+        fc_sheet_report(item->reading, item->cell, "unclear_value", is_kept, "\"%.80s\" %s%s: %s",
+                        item->text, reader->problem, outcome, reader->remedy);
+    else
+        fc_sheet_report(item->reading, item->cell, "unclear_value", is_kept,
+                        "\"%.80s\" %s because of \"%.60s\"%s: %s", item->text, reader->problem,
+                        fc_sheet_copy_text(&item->reading->model, remainder), outcome,
+                        reader->remedy);
+}
+
+bool fc_sheet_read_value(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    const struct reader *reader = &readers[fc_sheet_fields[item->field].type];
+    struct fc_span remainder = {0};
+    if (!fc_sheet_makes_promise(item->field) || !reader->parse)
+        return fc_sheet_parse_item(item->reading, item->field, item->cell, item->text, value);
+    if (fc_sheet_is_none(item->field, item->text)) {
+        *value = fc_sheet_literal(FC_SERVICE_NONE, "", "");
+        return true;
+    }
+    if (!reader->parse(item, value, &remainder))
+        return false;
+    if (remainder.len == 0)
+        return true;
+    report_remainder(item, reader, remainder);
+    return reader->as_text && reader->as_text(item, value);
+}
