@@ -214,6 +214,9 @@ const char *fc_sheet_render_cell(struct fc_sheet_model *model, const struct fc_s
     struct fc_buf text = {0};
     if (!node)
         return "";
+    if (id == FC_COL_PRICE && fc_sheet_has_conditions(fc_sheet_conditions_of(node)))
+        return fc_sheet_with_conditions(model, fc_sheet_amount_of(node),
+                                        fc_sheet_conditions_of(node));
     const char *predicate = fc_sheet_predicate(node, &field->property);
     for (struct fc_sheet_statement *each = fc_sheet_find_statement(node->first, predicate); each;
          each = fc_sheet_find_statement(each->next, predicate)) {

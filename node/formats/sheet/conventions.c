@@ -20,10 +20,10 @@ unsigned fc_sheet_parse_both_ways(const struct fc_heading *column, const char *l
 {
     enum fc_sheet_value_type type = fc_sheet_fields[column->field].type;
     unsigned valid = 0;
-    char amount[FC_LOCAL_BYTES];
-    /* If a price has a unit, as in "250 €/month", parse only the amount before it. */
-    if (type == FC_VALUE_PRICE && fc_sheet_split_price(text, amount)[0])
-        text = amount;
+    struct fc_sheet_price price;
+    /* Of a price such as "from 250 €/month", parse only the amount. */
+    if (type == FC_VALUE_PRICE && fc_sheet_split_price(fc_span_str(text), &price))
+        text = price.amount;
     for (unsigned i = 0; i < 2; i++) {
         const bool is_second = i == 1; /* month first, or a decimal comma */
         char currency[4];
@@ -38,6 +38,17 @@ unsigned fc_sheet_parse_both_ways(const struct fc_heading *column, const char *l
             valid |= is_second ? FC_SECOND_CONVENTION : FC_FIRST_CONVENTION;
     }
     return valid;
+}
+
+/* Appends a letter for a price's conditions to its amount, so that changing them is an edit. */
+static void append_conditions(const char *item, char amount[FC_LOCAL_BYTES])
+{
+    struct fc_sheet_price price;
+    const size_t len = strlen(amount);
+    if (fc_sheet_split_price(fc_span_str(item), &price) &&
+        fc_sheet_has_conditions(price.conditions))
+        (void)snprintf(amount + len, FC_LOCAL_BYTES - len, "%c",
+                       (price.conditions.is_lowest ? 'A' : 'a') + (int)price.conditions.tax);
 }
 
 /* Returns a form of the item that stays the same when a spreadsheet program reformats it, so that
@@ -71,6 +82,8 @@ const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
     } else {
         memcpy(out, value, strlen(value) + 1);
     }
+    if (fc_sheet_fields[field].type == FC_VALUE_PRICE)
+        append_conditions(item, out);
     return out;
 }
 

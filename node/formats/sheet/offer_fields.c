@@ -218,10 +218,15 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
     bool changed = false;
     if (via == fc_sheet_fields[FC_COL_PRICE].via)
         fc_sheet_prepare_price(reading, node);
-    for (size_t i = 0; i < reading->slot_count; i++)
-        if (fc_sheet_fields[reading->slots[i].field].via == via && reading->merged.has_column[i] &&
-            fc_sheet_apply_cells(reading, node, &reading->slots[i], reading->merged.cells[i]))
-            changed = true;
+    for (size_t i = 0; i < reading->slot_count; i++) {
+        const struct fc_sheet_slot *slot = &reading->slots[i];
+        if (fc_sheet_fields[slot->field].via != via || !reading->merged.has_column[i])
+            continue;
+        if (slot->field == FC_COL_PRICE)
+            changed |= fc_sheet_apply_price(reading, node, slot, reading->merged.cells[i]);
+        else
+            changed |= fc_sheet_apply_cells(reading, node, slot, reading->merged.cells[i]);
+    }
 
     if (!changed)
         return;

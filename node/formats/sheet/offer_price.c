@@ -2,29 +2,41 @@
 
 #include "node/formats/sheet/offer_cells.h"
 #include "node/formats/sheet/service.h"
+#include "store/util/ascii.h"
 
-/* Splits what a cell's number format shows, such as "€/month", into `currency` and the returned
- * unit. Either may be "". The unit points into the scratch buffer `text`. */
-static const char *parse_number_format(const struct fc_sheet_reading *reading,
-                                       const struct fc_sheet_cell *cell, char text[FC_LOCAL_BYTES],
-                                       char currency[4])
+/* Splits what a cell's number format shows, such as "€/month", as if it followed an amount. */
+static struct fc_sheet_price parse_number_format(const struct fc_sheet_reading *reading,
+                                                 const struct fc_sheet_cell *cell)
 {
-    char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
-    /* Put a dummy amount in front, so that the format's text can be parsed as a price. */
-    (void)snprintf(text, FC_LOCAL_BYTES, "1 %s", fc_sheet_format_unit_of(reading, cell));
-    const char *unit = fc_sheet_split_price(text, amount);
-    if (!fc_local_parse_price(amount, false, digits, currency))
-        currency[0] = '\0';
-    return unit;
+    char text[FC_LOCAL_BYTES];
+    struct fc_sheet_price price;
+    (void)snprintf(text, sizeof text, "1 %s", fc_sheet_format_unit_of(reading, cell));
+    (void)fc_sheet_split_price(fc_ascii_trim(fc_span_str(text)), &price);
+    return price;
+}
+
+/* Returns the cell of the price or the set-up fee, and splits its text into `parts`. Returns NULL
+ * if there is none, or if it is published as text and so implies nothing. */
+static const struct fc_sheet_cell *find_charge(const struct fc_sheet_reading *reading,
+                                               enum fc_sheet_field_id field,
+                                               struct fc_sheet_price *parts)
+{
+    const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, field);
+    *parts = (struct fc_sheet_price){0};
+    if (!cell || fc_local_is_placeholder(cell->text))
+        return NULL;
+    const bool is_read =
+        fc_sheet_split_price(fc_span_str(cell->text), parts) || fc_sheet_is_on_request(cell->text);
+    return is_read ? cell : NULL;
 }
 
 /* Warns if a number format shows text that is neither a unit nor an unambiguous currency. */
 static void warn_of_unclear_format(struct fc_sheet_reading *reading,
                                    const struct fc_sheet_cell *price)
 {
-    char text[FC_LOCAL_BYTES], currency[4];
+    const struct fc_sheet_price format = parse_number_format(reading, price);
     const char *shown = fc_sheet_format_unit_of(reading, price);
-    if (shown[0] && !parse_number_format(reading, price, text, currency)[0] && !currency[0])
+    if (shown[0] && !format.unit[0] && !format.currency[0])
         fc_sheet_report(reading, price, "unclear_value", true,
                         "the cell's format shows \"%s\", which names no one currency: add a column "
                         "\"Currency\" with a code such as SEK",
@@ -38,29 +50,19 @@ static void warn_of_unclear_format(struct fc_sheet_reading *reading,
 static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                             enum fc_sheet_field_id field, char earlier_currency[4])
 {
-    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, field);
+    struct fc_sheet_price parts;
+    const struct fc_sheet_cell *price = find_charge(reading, field, &parts);
     const struct fc_sheet_cell *currency_cell =
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_CURRENCY);
-    char amount[FC_LOCAL_BYTES], text[FC_LOCAL_BYTES], currency[4] = "", cell_currency[4];
-    /* Below, `price` is the cell of either field. `amount` only receives output that is not
-     * needed. */
-    if (!price || fc_local_is_placeholder(price->text))
+    char currency[4] = "", cell_currency[4];
+    if (!price)
         return;
 
-    /* Copy the price without its unit into `text`: "250 €" for "250 €/month". */
-    (void)fc_sheet_split_price(price->text, text);
-
-    /* The text counts only if it differs from the published price. It may have a decimal point or a
-     * decimal comma. */
-    const bool is_edited =
-        strcmp(price->text, fc_sheet_render_cell(&reading->model, node, field, "")) != 0;
-    const bool is_parsed = is_edited && (fc_local_parse_price(text, false, amount, currency) ||
-                                         fc_local_parse_price(text, true, amount, currency));
-    if (!is_parsed)
-        currency[0] = '\0';
-
+    /* The text counts only if it differs from the published price. */
+    if (strcmp(price->text, fc_sheet_render_cell(&reading->model, node, field, "")) != 0)
+        memcpy(currency, parts.currency, sizeof currency);
     if (!currency_cell && !currency[0])
-        (void)parse_number_format(reading, price, text, currency);
+        memcpy(currency, parse_number_format(reading, price).currency, sizeof currency);
 
     /* `note` is the text in the heading's brackets. For a new offer, "EUR/month" is cut to "EUR".
      * For an existing one it stays whole, and so is not recognised; supply_unit says why. */
@@ -95,21 +97,18 @@ static const char *standard_unit(const char *text, char out[FC_LOCAL_BYTES])
  * it, and the offers that they imported must not change. */
 static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
 {
-    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    struct fc_sheet_price parts;
+    const struct fc_sheet_cell *price = find_charge(reading, FC_COL_PRICE, &parts);
     const struct fc_sheet_cell *unit_cell =
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE_UNIT);
-    char amount[FC_LOCAL_BYTES], unit_buffer[FC_LOCAL_BYTES], cell_unit_buffer[FC_LOCAL_BYTES];
-    /* There is nothing to do if the price is missing, is a placeholder such as "n/a", or equals the
-     * published one. */
-    if (!price || fc_local_is_placeholder(price->text) ||
+    char unit_buffer[FC_LOCAL_BYTES], cell_unit_buffer[FC_LOCAL_BYTES];
+    if (!price ||
         strcmp(price->text, fc_sheet_render_cell(&reading->model, node, FC_COL_PRICE, "")) == 0)
         return;
 
-    const char *unit = fc_sheet_split_price(price->text, amount);
-    const char *note = price->column->meaning.note;
-    char format[FC_LOCAL_BYTES], currency[4];
-    if (!unit[0] && !unit_cell)
-        unit = parse_number_format(reading, price, format, currency);
+    if (!parts.unit[0] && !unit_cell)
+        parts = parse_number_format(reading, price);
+    const char *unit = parts.unit, *note = price->column->meaning.note;
     if (!unit[0] && !unit_cell && reading->is_new &&
         fc_sheet_normalise_unit(fc_span_str(note), unit_buffer))
         unit = note;
@@ -130,4 +129,31 @@ void fc_sheet_prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_no
     supply_currency(reading, node, FC_COL_PRICE, currency);
     supply_currency(reading, node, FC_COL_SETUP_FEE, currency);
     supply_unit(reading, node);
+}
+
+/* Returns the conditions that the price's text, or else its number format, states. */
+static struct fc_sheet_conditions stated_conditions(const struct fc_sheet_reading *reading)
+{
+    struct fc_sheet_price parts;
+    const struct fc_sheet_cell *price = find_charge(reading, FC_COL_PRICE, &parts);
+    if (price && parts.conditions.tax == FC_SHEET_TAX_UNSTATED)
+        parts.conditions.tax = parse_number_format(reading, price).conditions.tax;
+    return parts.conditions;
+}
+
+/* The amount is applied like any other value, while the plan's conditions are set aside. */
+bool fc_sheet_apply_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                          const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells)
+{
+    const struct fc_sheet_conditions before = fc_sheet_conditions_of(node);
+    fc_sheet_clear_conditions(node);
+    const bool amount_changed = fc_sheet_apply_cells(reading, node, slot, cells);
+    const struct fc_sheet_conditions stated = stated_conditions(reading);
+    /* A published amount that is text, such as "250 € HT", stays as it is. */
+    fc_sheet_set_conditions(&reading->model, node, stated);
+    const struct fc_sheet_conditions after = fc_sheet_conditions_of(node);
+    if (after.is_lowest == before.is_lowest && after.tax == before.tax)
+        return amount_changed;
+    fc_sheet_record_change(reading, slot->heading);
+    return true;
 }

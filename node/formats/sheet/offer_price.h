@@ -11,4 +11,8 @@
  * conflict. Call it before the price's columns are applied. */
 void fc_sheet_prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node);
 
+/* Like fc_sheet_apply_cells, for the column "Price". It also stores "from" and the tax word. */
+bool fc_sheet_apply_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                          const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);
+
 #endif

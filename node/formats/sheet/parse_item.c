@@ -108,11 +108,9 @@ bool fc_sheet_parse_item(struct fc_sheet_reading *reading, enum fc_sheet_field_i
     if (field->type == FC_VALUE_DATE) {
         text = fc_sheet_parse_date_or_number(reading, cell, id, cell->text);
         datatype = text ? fc_local_date_type(text) : "";
-    } else if (field->type == FC_VALUE_PRICE && fc_sheet_is_on_request(item)) {
-        text = FC_SERVICE_ON_REQUEST;
-    } else if (field->type == FC_VALUE_BYTES || field->type == FC_VALUE_PRICE) {
+    } else if (field->type == FC_VALUE_BYTES) {
         text = fc_sheet_parse_date_or_number(reading, cell, id, cell->text);
-        datatype = field->type == FC_VALUE_BYTES ? FC_XSD "nonNegativeInteger" : FC_XSD "decimal";
+        datatype = FC_XSD "nonNegativeInteger";
     } else if (field->type == FC_VALUE_CURRENCY &&
                fc_local_parse_currency(fc_span_str(item), currency)) {
         text = fc_sheet_copy_text(model, fc_span_str(currency));

@@ -160,6 +160,21 @@ static struct value *keep_reformatted(const struct patch *patch, const struct fc
     return NULL;
 }
 
+/* An export in German, say, writes the price 1.125 as 1,125. The parser would reject that as
+ * ambiguous, so translate it back and compare it with the old values. The same goes for the amount
+ * in "from 1.125", since the old price is shown without its conditions here. */
+static struct value *keep_exported_amount(const struct patch *patch,
+                                          const struct fc_sheet_cell *cell, const char *item)
+{
+    struct fc_sheet_price price;
+    if (fc_local_has_decimal_comma(fc_sheet_layout_of(patch->reading, cell->row)->language))
+        item = fc_sheet_from_local(&patch->reading->model, patch->field, item);
+    if (patch->field == FC_COL_PRICE && fc_sheet_split_price(fc_span_str(item), &price) &&
+        fc_sheet_has_conditions(price.conditions))
+        item = price.amount;
+    return keep_matching(patch, item);
+}
+
 /* Looks for a company that differs only in the order of its countries. */
 static struct value *keep_same_company(const struct patch *patch, const char *shown)
 {
@@ -176,11 +191,8 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
 {
     struct fc_sheet_model *model = &patch->reading->model;
     struct value *value = keep_matching(patch, item);
-    /* An export in German, say, writes the price 1.125 as 1,125. The parser would reject that as
-     * ambiguous, so first translate it back and compare it with the old values. */
-    if (!value && fc_sheet_fields[patch->field].type == FC_VALUE_PRICE &&
-        fc_local_has_decimal_comma(fc_sheet_layout_of(patch->reading, cell->row)->language))
-        value = keep_matching(patch, fc_sheet_from_local(model, patch->field, item));
+    if (!value && fc_sheet_fields[patch->field].type == FC_VALUE_PRICE)
+        value = keep_exported_amount(patch, cell, item);
     if (value)
         return value;
 

@@ -8,7 +8,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 
-#define EXAMPLE "Pro: 500 EUR/month + 100 EUR once"
+enum { NAME_BYTES = 512 }; /* of a plan */
 
 /* Whether an item starts with "NAME:". */
 static bool has_plan_name(const char *item, struct fc_span name)
@@ -83,49 +83,62 @@ static const char *read_plan_unit(const struct fc_sheet_item *item, const char *
  * fee, which is zeroed if there is none. */
 struct charge {
     struct fc_sheet_statement amount; /* a decimal, or "on request" without a datatype */
-    const char *unit;                 /* as it was typed; may be "" */
-    char currency[4];                 /* may be "" */
+    struct fc_sheet_price parts;
 };
 
 /* Parses one charge, such as "500 EUR/month" or "on request". Returns false after reporting an
  * error. */
 static bool read_charge(const struct fc_sheet_item *item, const char *text, struct charge *out)
 {
-    char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
-    *out = (struct charge){fc_sheet_literal(FC_SERVICE_ON_REQUEST, "", ""), "", ""};
+    *out = (struct charge){.amount = fc_sheet_literal(FC_SERVICE_ON_REQUEST, "", "")};
     if (fc_sheet_is_on_request(text))
         return true;
-    out->unit = fc_sheet_split_price(text, amount);
-    /* These calls only extract the currency, with either decimal separator. The amount is parsed
-     * below, under the column's convention. */
-    if (!fc_local_parse_price(amount, false, digits, out->currency))
-        (void)fc_local_parse_price(amount, true, digits, out->currency);
+    (void)fc_sheet_split_price(fc_span_str(text), &out->parts);
     out->amount.datatype = FC_XSD "decimal";
     out->amount.text = fc_sheet_parse_date_or_number(item->reading, item->cell, FC_COL_PRICE, text);
     return out->amount.text != NULL;
+}
+
+/* Returns what follows the amount and its words. A text that does not start with an amount has no
+ * remainder: reading it is an error. */
+static struct fc_span remainder_of(const char *charge)
+{
+    const struct fc_span remainder = fc_sheet_price_remainder(fc_span_str(charge));
+    return remainder.len < strlen(charge) ? remainder : fc_span_str("");
+}
+
+static void add_amount(struct fc_sheet_model *model, struct fc_sheet_node *node,
+                       const struct charge *charge)
+{
+    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charge->amount);
+    fc_sheet_set_conditions(model, node, charge->parts.conditions);
 }
 
 static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const struct charge *charge)
 {
     struct fc_sheet_node *node =
         fc_sheet_node(model, NULL, fc_sheet_fields[FC_COL_SETUP_FEE].property.range);
-    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charge->amount);
+    add_amount(model, node, charge);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", FC_SERVICE_ONCE);
     return fc_sheet_link_to(node);
 }
 
-/* Parses the set-up fee of the main plan. A currency in its text is ignored here, because
- * offer_price.c stores that on the plan. */
+/* Parses the price or the set-up fee of the main plan. Their currency, and the price's unit and
+ * conditions, are ignored here, because offer_price.c stores those on the plan. */
 bool fc_sheet_parse_price(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
                           struct fc_span *remainder)
 {
     struct charge charge;
-    *remainder = fc_span_str("");
-    if (item->field == FC_COL_PRICE)
-        return fc_sheet_parse_item(item->reading, item->field, item->cell, item->text, value);
+    *remainder = remainder_of(item->text);
+    if (remainder->len > 0)
+        return true;
     if (!read_charge(item, item->text, &charge))
         return false;
-    if (charge.unit[0] && !fc_sheet_is_once(charge.unit)) {
+    if (item->field == FC_COL_PRICE) {
+        *value = charge.amount;
+        return true;
+    }
+    if (charge.parts.unit[0] && !fc_sheet_is_once(charge.parts.unit)) {
         fc_sheet_report(item->reading, item->cell, "unclear_value", false,
                         "a set-up fee is due once, but \"%.60s\" has a unit: remove the unit, or "
                         "move this to the column for the price",
@@ -133,6 +146,13 @@ bool fc_sheet_parse_price(const struct fc_sheet_item *item, struct fc_sheet_stat
         return false;
     }
     *value = new_fee(&item->reading->model, &charge);
+    return true;
+}
+
+bool fc_sheet_price_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    const struct charge charge = {.amount = fc_sheet_literal(item->text, "", "")};
+    *value = item->field == FC_COL_PRICE ? charge.amount : new_fee(&item->reading->model, &charge);
     return true;
 }
 
@@ -148,7 +168,8 @@ static bool is_nonzero_amount(const struct charge *charge)
 static const char *currency_of(const struct fc_sheet_item *item, const struct charge charges[2])
 {
     struct fc_sheet_model *model = &item->reading->model;
-    const char *price_currency = charges[0].currency, *fee_currency = charges[1].currency;
+    const char *price_currency = charges[0].parts.currency,
+               *fee_currency = charges[1].parts.currency;
     const char *currency = price_currency[0] ? price_currency : fee_currency;
     if (!currency[0] && !is_nonzero_amount(&charges[0]) && !is_nonzero_amount(&charges[1]))
         return "";
@@ -157,68 +178,142 @@ static const char *currency_of(const struct fc_sheet_item *item, const struct ch
     if (currency[0] && (!fee_currency[0] || strcmp(currency, fee_currency) == 0))
         return fc_sheet_copy_text(model, fc_span_str(currency));
     fc_sheet_report(item->reading, item->cell, "unclear_value", false,
-                    "the plan \"%.80s\" needs one currency: write it like " EXAMPLE, item->text);
+                    "the plan \"%.80s\" needs one currency: write it like " FC_SHEET_PLAN_EXAMPLE,
+                    item->text);
     return NULL;
 }
 
+/* The parts of "NAME: CHARGE + CHARGE". */
+struct plan_text {
+    const char *name;       /* "" if there is none */
+    const char *prices;     /* all that follows the name */
+    const char *charges[2]; /* the second may be NULL */
+};
+
+/* Returns the colon after a plan's name, or NULL. A name may contain colons, so it is the first one
+ * that a price follows, or else the last one outside brackets. */
+static const char *find_colon(const char *text)
+{
+    const char *colon = NULL;
+    bool is_in_brackets = false;
+    for (const char *at = text; *at && at < text + NAME_BYTES; at++) {
+        if (*at == '(' || *at == ')')
+            is_in_brackets = *at == '(';
+        if (*at != ':' || (is_in_brackets && strchr(at, ')')))
+            continue;
+        colon = at;
+        const struct fc_span rest = fc_ascii_strip(fc_span_str(at + 1));
+        if (fc_sheet_price_remainder(rest).len < rest.len)
+            break;
+    }
+    return colon;
+}
+
+static struct plan_text split_plan(const struct fc_sheet_item *item)
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    const char *colon = find_colon(item->text);
+    struct plan_text plan = {.name = "", .prices = item->text};
+    if (colon) {
+        plan.name = fc_sheet_copy_text(
+            model, fc_ascii_trim(fc_span(item->text, (size_t)(colon - item->text))));
+        plan.prices = colon + 1 + strspn(colon + 1, " ");
+    }
+    /* The plus of "+ VAT" belongs to the charge before it, so try that charge's remainder. */
+    const char *plus = strstr(plan.prices, " + ");
+    const struct fc_span remainder = fc_sheet_price_remainder(fc_span_str(plan.prices));
+    if (remainder.len == 0)
+        plus = NULL;
+    else if (remainder.len < strlen(plan.prices) && fc_span_has_at(remainder, 0, "+ "))
+        plus = (const char *)remainder.data - 1;
+    plan.charges[0] = plan.prices;
+    if (plus) {
+        plan.charges[0] = fc_sheet_copy_text(
+            model, fc_ascii_strip(fc_span(plan.prices, (size_t)(plus - plan.prices))));
+        plan.charges[1] = plus + strlen(" + ");
+    }
+    return plan;
+}
+
 /* Reads the price and then, if there is one, the fee. They may be written in either order. */
-static bool read_charges(const struct fc_sheet_item *item, const char *text,
+static bool read_charges(const struct fc_sheet_item *item, const struct plan_text *plan,
                          struct charge charges[2])
 {
-    const char *plus = strstr(text, " + ");
-    if (!plus)
-        return read_charge(item, text, &charges[0]);
-    const char *first =
-        fc_sheet_copy_text(&item->reading->model, fc_span(text, (size_t)(plus - text)));
-    if (!read_charge(item, first, &charges[0]) ||
-        !read_charge(item, plus + strlen(" + "), &charges[1]))
+    if (!read_charge(item, plan->charges[0], &charges[0]))
+        return false;
+    if (!plan->charges[1])
+        return true;
+    if (!read_charge(item, plan->charges[1], &charges[1]))
         return false;
 
-    if (fc_sheet_is_once(charges[0].unit) && !fc_sheet_is_once(charges[1].unit)) {
+    if (fc_sheet_is_once(charges[0].parts.unit) && !fc_sheet_is_once(charges[1].parts.unit)) {
         const struct charge fee = charges[0];
         charges[0] = charges[1];
         charges[1] = fee;
     }
     /* The second charge must be due once, or be "on request", which has no datatype. */
-    if (fc_sheet_is_once(charges[1].unit) || !charges[1].amount.datatype[0])
+    if (fc_sheet_is_once(charges[1].parts.unit) || !charges[1].amount.datatype[0])
         return true;
     fc_sheet_report(item->reading, item->cell, "unclear_value", false,
                     "only a set-up fee can be added to the price in \"%.80s\": write it like %s",
-                    item->text, EXAMPLE);
+                    item->text, FC_SHEET_PLAN_EXAMPLE);
     return false;
+}
+
+/* Makes the plan's node. Returns NULL after reporting that it has no name, which is required
+ * because a plan without one would be taken for the main plan. */
+static struct fc_sheet_node *new_plan(const struct fc_sheet_item *item,
+                                      const struct plan_text *plan)
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    if (!plan->name[0]) {
+        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
+                        "the plan \"%.80s\" has no name: write it like " FC_SHEET_PLAN_EXAMPLE,
+                        item->text);
+        return NULL;
+    }
+    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Offer");
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", plan->name);
+    return node;
 }
 
 bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
                          struct fc_span *remainder)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    *remainder = fc_span_str("");
-    const char *colon = strrchr(item->text, ':');
+    const struct plan_text plan = split_plan(item);
     struct charge charges[2] = {0};
-    /* A name is required, because a plan without one would be taken for the main plan. */
-    if (!colon || colon == item->text) {
-        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
-                        "the plan \"%.80s\" has no name: write it like " EXAMPLE, item->text);
+    struct fc_sheet_node *node = new_plan(item, &plan);
+    if (!node)
         return false;
-    }
-    if (!read_charges(item, colon + 1 + strspn(colon + 1, " "), charges))
-        return false;
-    const char *currency = currency_of(item, charges);
+    *remainder = remainder_of(plan.charges[0]);
+    if (remainder->len == 0 && plan.charges[1])
+        *remainder = remainder_of(plan.charges[1]);
+    if (remainder->len > 0)
+        return true;
+    const char *currency = read_charges(item, &plan, charges) ? currency_of(item, charges) : NULL;
     if (!currency)
         return false;
 
-    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Offer");
-    const struct fc_span name = fc_span(item->text, (size_t)(colon - item->text));
-    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name",
-                      fc_sheet_copy_text(model, fc_ascii_trim(name)));
-    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charges[0].amount);
+    add_amount(model, node, &charges[0]);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "priceCurrency", currency);
-    if (charges[0].unit[0])
+    if (charges[0].parts.unit[0])
         fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText",
-                          read_plan_unit(item, charges[0].unit));
+                          read_plan_unit(item, charges[0].parts.unit));
     if (charges[1].amount.text)
         fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "priceSpecification",
                                new_fee(model, &charges[1]));
+    *value = fc_sheet_link_to(node);
+    return true;
+}
+
+bool fc_sheet_plan_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    const struct plan_text plan = split_plan(item);
+    struct fc_sheet_node *node = new_plan(item, &plan);
+    if (!node)
+        return false;
+    fc_sheet_add_text(&item->reading->model, node, FC_SERVICE_SCHEMA "price", plan.prices);
     *value = fc_sheet_link_to(node);
     return true;
 }

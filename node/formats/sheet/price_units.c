@@ -110,41 +110,6 @@ bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
     return out[0] != '\0';
 }
 
-static bool is_amount(const char *text)
-{
-    char digits[FC_LOCAL_BYTES], currency[4];
-    return fc_local_parse_price(text, false, digits, currency) ||
-           fc_local_parse_price(text, true, digits, currency);
-}
-
-/* Splits "250 €/month" into `amount` ("250 €") and the unit ("month"), which is returned. If there
- * is no unit, `amount` gets the whole text and the result is "". */
-const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
-{
-    char unit[FC_LOCAL_BYTES];
-    const size_t len = strlen(text);
-    const bool may_have_unit = len > 0 && len < FC_LOCAL_BYTES && !is_amount(text);
-    /* Try to split at each slash or space, from the right. */
-    for (size_t at = len - 1; may_have_unit && at > 0; at--) {
-        const size_t separator_len =
-            text[at] == '/' ? 1 : fc_local_space_length(fc_span_str(text + at));
-        const char *rest = text + at + separator_len + strspn(text + at + separator_len, " ");
-        if (separator_len == 0)
-            continue;
-        const struct fc_span before = fc_ascii_trim(fc_span(text, at));
-        (void)snprintf(amount, FC_LOCAL_BYTES, "%.*s", (int)before.len, before.data);
-        /* After a space, only a known unit counts. After a slash, an unknown word counts too, but
-         * not a bare number ("10/20") or a sum ("10/month + 5"). */
-        const bool has_word =
-            text[at] == '/' && rest[strspn(rest, "0123456789/.,- ")] && !strchr(rest, '+');
-        if (is_amount(amount) && (has_word || fc_sheet_normalise_unit(fc_span_str(rest), unit)))
-            return rest;
-    }
-
-    (void)snprintf(amount, FC_LOCAL_BYTES, "%s", len < FC_LOCAL_BYTES ? text : "");
-    return "";
-}
-
 bool fc_sheet_is_once(const char *text)
 {
     char unit[FC_LOCAL_BYTES];

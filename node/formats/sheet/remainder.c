@@ -32,8 +32,13 @@ static const struct reader {
 } readers[FC_VALUE_CODE + 1] = {
     [FC_VALUE_UNIT] = {fc_sheet_parse_unit, unit_as_text, "is not a known unit",
                        FC_SHEET_UNIT_REMEDY},
-    [FC_VALUE_PRICE] = {fc_sheet_parse_price, literal_as_text},
-    [FC_VALUE_PLAN] = {fc_sheet_parse_plan},
+    [FC_VALUE_PRICE] = {fc_sheet_parse_price, fc_sheet_price_as_text,
+                        "is not a price that can be compared",
+                        "write it like 250 EUR/month, and put remarks in the description and "
+                        "further prices in \"Other plans\""},
+    [FC_VALUE_PLAN] =
+        {fc_sheet_parse_plan, fc_sheet_plan_as_text, "is not a plan that can be compared",
+         "separate plans with semicolons, and write each like " FC_SHEET_PLAN_EXAMPLE},
     [FC_VALUE_CERTIFICATE] = {fc_sheet_parse_certificate, fc_sheet_certificate_as_text,
                               "is not a known scheme",
                               "if it is one, separate certificates with semicolons, and write each "

@@ -5,6 +5,7 @@
 #define FC_NODE_FORMATS_SHEET_SERVICE_H
 
 #include "node/formats/sheet/country_names.h"
+#include "node/formats/sheet/price_text.h"
 #include "node/formats/sheet/reading.h"
 #include "node/formats/sheet/service_terms.h"
 #include "node/formats/sheet/service_words.h"
@@ -25,7 +26,8 @@ typedef bool fc_sheet_parser(const struct fc_sheet_item *item, struct fc_sheet_s
 
 #define FC_SHEET_CERTIFICATE_EXAMPLE                                                               \
     "ISO 27001 (auditor: NAME, from 2026-01-31, until 2029-01-30, https://…)"
-#define FC_SHEET_UNIT_REMEDY "prices can be compared per month, year, hour or GB-month"
+#define FC_SHEET_PLAN_EXAMPLE "Pro: 500 EUR/month + 100 EUR once"
+#define FC_SHEET_UNIT_REMEDY  "prices can be compared per month, year, hour or GB-month"
 
 /* Local names of properties, with a space on each side. The first list has those whose value is a
  * country. The second has those that link to a node, such as an address, that has a country. */
@@ -66,14 +68,29 @@ bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES]);
  * ignores both. */
 bool fc_sheet_unit_has_loose_end(struct fc_span text);
 
-/* Writes the part of "250 €/month" before its unit, and returns the unit; "" if there is none. */
-const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES]);
-
 /* Whether the text means "on request", in any language. */
 bool fc_sheet_is_on_request(const char *text);
 
 /* Whether a unit means that the price is due only once. */
 bool fc_sheet_is_once(const char *text);
+
+/* -- price_conditions.c ------------------------------------------------------------------------ */
+
+/* These two read the node of a plan or a fee, which may be NULL. The amount is "" if it has none.
+ */
+struct fc_sheet_conditions fc_sheet_conditions_of(const struct fc_sheet_node *node);
+const char *fc_sheet_amount_of(const struct fc_sheet_node *node);
+
+/* Leaves the node with a plain schema:price. */
+void fc_sheet_clear_conditions(struct fc_sheet_node *node);
+
+/* Adds conditions to a plain price. Does nothing unless its amount is a number. */
+void fc_sheet_set_conditions(struct fc_sheet_model *model, struct fc_sheet_node *node,
+                             struct fc_sheet_conditions conditions);
+
+/* Returns a charge as a cell shows it: "from 9 EUR/month excl. VAT" for "9 EUR/month". */
+const char *fc_sheet_with_conditions(struct fc_sheet_model *model, const char *charge,
+                                     struct fc_sheet_conditions conditions);
 
 /* -- service_lists.c --------------------------------------------------------------------------- */
 
@@ -140,6 +157,8 @@ fc_sheet_parser fc_sheet_parse_certificate, fc_sheet_parse_company, fc_sheet_par
 bool fc_sheet_certificate_as_text(const struct fc_sheet_item *item,
                                   struct fc_sheet_statement *value);
 bool fc_sheet_company_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
+bool fc_sheet_plan_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
+bool fc_sheet_price_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
 bool fc_sheet_country_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value);
 
 /* Whether two texts give one company the same countries, in any order. */

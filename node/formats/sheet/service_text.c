@@ -86,45 +86,46 @@ struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subjec
  * Otherwise returns "". */
 const char *fc_sheet_render_fee(const struct fc_sheet_node *node)
 {
-    return fc_sheet_is_once(fc_sheet_property_text(node, " unitText "))
-               ? fc_sheet_property_text(node, " price ")
-               : "";
+    return fc_sheet_is_once(fc_sheet_property_text(node, " unitText ")) ? fc_sheet_amount_of(node)
+                                                                        : "";
 }
 
-static void append_amount(struct fc_buf *text, const char *amount, const char *currency)
+/* Appends the amount of `node` with its currency and conditions. `separator` comes before the
+ * unit. */
+static void append_charge(struct fc_sheet_model *model, const struct fc_sheet_node *node,
+                          const char *currency, const char *separator, const char *unit,
+                          struct fc_buf *out)
 {
-    fc_buf_text(text, amount);
+    const char *amount = fc_sheet_amount_of(node);
+    struct fc_buf text = {0};
+    fc_buf_text(&text, amount);
     if (currency[0] && !fc_sheet_is_on_request(amount))
-        fc_buf_format(text, " %s", currency);
+        fc_buf_format(&text, " %s", currency);
+    if (unit[0] && !fc_sheet_is_on_request(amount))
+        fc_buf_format(&text, "%s%s", separator, unit);
+    fc_buf_text(out, fc_sheet_with_conditions(model, fc_sheet_adopt_buf(model, &text),
+                                              fc_sheet_conditions_of(node)));
 }
 
 /* Renders "Pro: 500 EUR/month + 100 EUR once". The main plan gives "", because it has its own
  * columns. */
 static const char *render_plan(struct fc_sheet_model *model, const struct fc_sheet_node *node)
 {
-    const struct fc_sheet_statement *label = fc_sheet_label(node);
-    const char *amount = fc_sheet_property_text(node, " price "),
-               *unit = fc_sheet_property_text(node, " unitText ");
+    const struct fc_sheet_statement *label = fc_sheet_label(node), *fee = node->first;
     const char *currency = fc_sheet_property_text(node, " priceCurrency ");
     struct fc_buf text = {0};
-    if (node == model->main_plan || !amount[0])
+    if (node == model->main_plan || !fc_sheet_amount_of(node)[0])
         return "";
 
     if (label)
         fc_buf_format(&text, "%s: ", label->text);
-    append_amount(&text, amount, currency);
-    if (unit[0] && !fc_sheet_is_on_request(amount))
-        fc_buf_format(&text, "/%s", unit);
-
-    const char *fee = "";
-    for (const struct fc_sheet_statement *each = node->first; each && !fee[0]; each = each->next)
-        if (fc_sheet_has_predicate(each, " priceSpecification "))
-            fee = fc_sheet_render_fee(each->node);
-    if (fee[0]) {
+    append_charge(model, node, currency, "/", fc_sheet_property_text(node, " unitText "), &text);
+    while (fee && !(fc_sheet_has_predicate(fee, " priceSpecification ") &&
+                    fc_sheet_render_fee(fee->node)[0]))
+        fee = fee->next;
+    if (fee) {
         fc_buf_text(&text, " + ");
-        append_amount(&text, fee, currency);
-        if (!fc_sheet_is_on_request(fee))
-            fc_buf_text(&text, " " FC_SERVICE_ONCE);
+        append_charge(model, fee->node, currency, " ", FC_SERVICE_ONCE, &text);
     }
     return fc_sheet_adopt_buf(model, &text);
 }
@@ -168,8 +169,11 @@ const char *fc_sheet_render_service_value(struct fc_sheet_model *model,
 {
     const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
     const struct fc_sheet_node *node = value->node;
+    if (field == FC_COL_SETUP_FEE && !fc_sheet_render_fee(node)[0])
+        return "";
     if (field == FC_COL_SETUP_FEE)
-        return fc_sheet_render_fee(node);
+        return fc_sheet_with_conditions(model, fc_sheet_render_fee(node),
+                                        fc_sheet_conditions_of(node));
     if (type == FC_VALUE_RULE)
         return render_rule(model, node);
     if (type == FC_VALUE_PLAN)

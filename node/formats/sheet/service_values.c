@@ -109,8 +109,8 @@ void fc_sheet_copy_hidden_details(struct fc_sheet_model *model, enum fc_sheet_fi
     static const char company[] = " name legalName " FC_SHEET_COUNTRY_NAMES FC_SHEET_ADDRESS_NAMES;
     /* The predicates that each field's cells show, and that an edit therefore replaces. */
     static const char *const shown[FC_COLS] = {
-        [FC_COL_SETUP_FEE] = " price unitText ",
-        [FC_COL_PLANS] = " name price priceCurrency unitText ",
+        [FC_COL_SETUP_FEE] = " price minPrice valueAddedTaxIncluded unitText ",
+        [FC_COL_PLANS] = " name price minPrice valueAddedTaxIncluded priceCurrency unitText ",
         [FC_COL_CERTIFICATIONS] =
             " name issuedBy auditor validFrom expires validThrough validUntil url ",
         [FC_COL_PARENTS] = company,

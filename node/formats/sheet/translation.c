@@ -70,12 +70,18 @@ const char *fc_sheet_listed_iri(struct fc_sheet_model *model, const struct fc_sh
 
 static const char *with_decimal_mark(struct fc_sheet_model *model, const char *item, char mark)
 {
-    char text[FC_LOCAL_BYTES];
+    char text[FC_PRICE_TEXT_BYTES];
+    struct fc_sheet_price price;
     double value;
-    if (!fc_local_parse_number(item, &value, NULL) || !strpbrk(item, ".,"))
+    const bool has_conditions = fc_sheet_split_price(fc_span_str(item), &price) &&
+                                fc_sheet_has_conditions(price.conditions);
+    const char *amount = has_conditions ? price.amount : item;
+    const char *start = strstr(item, amount);
+    if (!start || !fc_local_parse_number(amount, &value, NULL) || !strpbrk(amount, ".,") ||
+        strlen(item) >= sizeof text)
         return item;
-    (void)snprintf(text, sizeof text, "%s", item);
-    text[strcspn(text, ".,")] = mark;
+    memcpy(text, item, strlen(item) + 1);
+    text[(size_t)(start - item) + strcspn(amount, ".,")] = mark;
     return fc_sheet_copy_text(model, fc_span_str(text));
 }
 

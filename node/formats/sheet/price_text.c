@@ -1,0 +1,99 @@
+#include "node/formats/sheet/price_text.h"
+
+#include <stdio.h>
+
+#include "node/formats/sheet/partial_match.h"
+#include "node/formats/sheet/service.h"
+#include "store/util/ascii.h"
+
+static bool read_amount(struct fc_span text, struct fc_sheet_price *out)
+{
+    char digits[FC_LOCAL_BYTES];
+    if (text.len >= sizeof out->amount)
+        return false;
+    (void)snprintf(out->amount, sizeof out->amount, "%.*s", (int)text.len, text.data);
+    return fc_local_parse_price(out->amount, false, digits, out->currency) ||
+           fc_local_parse_price(out->amount, true, digits, out->currency);
+}
+
+/* Whether the text after a slash can only be a unit, although it is not a known one. That is one
+ * word, perhaps after a count: "TB", "vCPU-hour", "1000 requests". */
+static bool is_unlisted_unit(const char *text)
+{
+    const char *word = text + strspn(text, "0123456789/.,- ");
+    return word[0] && !strpbrk(word, " ,;:+()[]") &&
+           !fc_sheet_unit_has_loose_end(fc_span_str(text));
+}
+
+/* Splits "250 €/month" at each slash or space in turn, from the right. */
+static bool read_amount_and_unit(const char *text, bool takes_unlisted, struct fc_sheet_price *out)
+{
+    char unit[FC_LOCAL_BYTES];
+    if (read_amount(fc_span_str(text), out))
+        return true;
+    for (size_t at = strlen(text); at-- > 1;) {
+        if (text[at] != '/' && text[at] != ' ')
+            continue;
+        const char *rest = text + at + 1 + strspn(text + at + 1, " ");
+        if (strlen(rest) >= sizeof out->unit || !read_amount(fc_ascii_trim(fc_span(text, at)), out))
+            continue;
+        if (fc_sheet_normalise_unit(fc_span_str(rest), unit) ||
+            (takes_unlisted && text[at] == '/' && is_unlisted_unit(rest))) {
+            memcpy(out->unit, rest, strlen(rest) + 1);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Copies the text with ordinary spaces in place of line breaks and no-break spaces. */
+static void copy_as_line(struct fc_span text, char out[FC_PRICE_TEXT_BYTES])
+{
+    size_t len = 0;
+    while (text.len > 0) {
+        const size_t space_len = text.data[0] == '\n' ? 1 : fc_local_space_length(text);
+        out[len++] = (char)(space_len > 0 ? ' ' : text.data[0]);
+        text = fc_span_from(text, space_len > 0 ? space_len : 1);
+    }
+    out[len] = '\0';
+}
+
+static bool read_price(struct fc_span text, struct fc_sheet_price *out)
+{
+    char line[FC_PRICE_TEXT_BYTES];
+    if (text.len >= sizeof line)
+        return false;
+    copy_as_line(text, line);
+    if (read_amount_and_unit(line, false, out))
+        return true;
+    out->conditions.tax = fc_price_words_take_tax(line);
+    out->conditions.is_lowest = fc_price_words_take_from(line);
+    /* "From 0" gives no price, and must not make the offer free. */
+    return read_amount_and_unit(line, true, out) &&
+           (!out->conditions.is_lowest || strpbrk(out->amount, "123456789"));
+}
+
+bool fc_sheet_split_price(struct fc_span text, struct fc_sheet_price *out)
+{
+    *out = (struct fc_sheet_price){0};
+    if (read_price(text, out))
+        return true;
+    *out = (struct fc_sheet_price){0};
+    return false;
+}
+
+static bool is_price(struct fc_span text)
+{
+    struct fc_sheet_price price;
+    char copy[FC_PRICE_TEXT_BYTES];
+    (void)snprintf(copy, sizeof copy, "%.*s", (int)text.len, text.data);
+    return fc_sheet_split_price(text, &price) || fc_sheet_is_on_request(copy);
+}
+
+struct fc_span fc_sheet_price_remainder(struct fc_span text)
+{
+    struct fc_sheet_price price;
+    /* A whole price may have what counts as a sign elsewhere, as in "+ 19 % VAT". */
+    return fc_sheet_split_price(text, &price) ? fc_span_str("")
+                                              : fc_sheet_remainder(text, is_price);
+}
