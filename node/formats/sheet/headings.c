@@ -3,6 +3,7 @@
 #include <pthread.h>
 #include <stdio.h>
 
+#include "node/formats/sheet/price_words.h"
 #include "node/formats/table/workbook.h"
 #include "store/rdf/graph/rdf.h"
 #include "store/util/ascii.h"
@@ -149,6 +150,15 @@ static bool is_plain_tag(const char *tag)
     return code && fc_rdf_language_ok(fc_span_str(tag));
 }
 
+/* Whether the text is a tax word, perhaps before brackets: the end of "Prix HT (€/mois)". */
+static bool is_tax_suffix(const char *text)
+{
+    char words[FC_PRICE_TEXT_BYTES];
+    const struct fc_span before = fc_ascii_strip(fc_span(text, strcspn(text, "([")));
+    (void)snprintf(words, sizeof words, "%.*s", (int)before.len, before.data);
+    return fc_price_words_take_tax(words) != FC_SHEET_TAX_UNSTATED && !words[0];
+}
+
 /* Reads what follows a name: "(de)", "_de", "@de", "(German)", "(MB)" or the 2 of "Keyword 2".
  * `mark` is the character before the suffix. Returns whether the suffix suits the field. */
 static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *heading)
@@ -159,8 +169,8 @@ static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *hea
     (void)snprintf(text, sizeof text, "%.*s", (int)suffix.len, suffix.data);
     const struct fc_code *language = fc_code_find(FC_CODES_LANGUAGE, suffix);
     /* The suffix is, in this order: a language tag, a language's name, any other note in brackets,
-     * or a number. Only text has a language, and only a list may be spread over numbered
-     * columns. */
+     * a price's tax word, or a number. Only text has a language, and only a list may be spread over
+     * numbered columns. */
     if (field->type == FC_VALUE_TEXT &&
         (is_plain_tag(text) || (mark == '@' && fc_rdf_language_ok(suffix)))) {
         for (size_t i = 0; text[i] && text[i] != '-'; i++)
@@ -170,6 +180,8 @@ static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *hea
         (void)snprintf(heading->tag, sizeof heading->tag, "%s", language->code);
     } else if (bracket) {
         memcpy(heading->note, text, strlen(text) + 1);
+    } else if (field->type == FC_VALUE_PRICE && is_tax_suffix(text)) {
+        heading->synonym = true;
     } else {
         return field->list && text[0] && !text[strspn(text, "0123456789")];
     }
@@ -186,8 +198,10 @@ static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, stru
     for (size_t at = len; at-- > 1;) {
         struct fc_span suffix = fc_ascii_trim(fc_span(text + at + 1, len - at - 1));
         if (strchr("([@_-.:/ \n", text[at]) && find(fc_span(text, at), heading) &&
-            read_suffix(text[at], suffix, heading))
+            read_suffix(text[at], suffix, heading)) {
+            heading->suffix_at = at + 1;
             return true;
+        }
     }
     return false;
 }
@@ -195,12 +209,13 @@ static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, stru
 /* Handles a clash that comes from ignoring punctuation. "Price (unit)" has the same letters as the
  * heading "Price unit", but it means the price, with a note. If the text has brackets and as a
  * whole matches a field that buyers of services filter by, this function tries to read it as a name
- * and a suffix instead. */
+ * and a suffix instead, unless that gives the same field, as in "Subcontractor(s)". */
 static bool find_with_note(const char *text, struct fc_heading *heading)
 {
     struct fc_heading full_match;
     return strpbrk(text, "([") && find_name(fc_span_str(text), &full_match) &&
-           fc_sheet_is_buyers_field(full_match.field) && find_with_suffix(text, find_name, heading);
+           fc_sheet_is_buyers_field(full_match.field) &&
+           find_with_suffix(text, find_name, heading) && heading->field != full_match.field;
 }
 
 bool fc_heading_find(const char *text, struct fc_heading *heading)

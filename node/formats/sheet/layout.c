@@ -128,6 +128,8 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
         column->heading = fc_workbook_text(book, book->cells[i].text);
         column->is_imported = fc_heading_find(column->heading, &column->meaning);
+        if (column->is_imported)
+            column->note = fc_sheet_note_of_heading(column->heading, &column->meaning);
         /* Note a heading that is about who may see the offer, so that offer_cells.c can refuse rows
          * that are marked as restricted. */
         if (!column->is_imported || fc_sheet_is_buyers_field(column->meaning.field))

@@ -2,28 +2,24 @@
 
 #include "node/formats/sheet/offer_cells.h"
 #include "node/formats/sheet/service.h"
-#include "store/util/ascii.h"
 
-/* Splits what a cell's number format shows, such as "€/month", as if it followed an amount. */
-static struct fc_sheet_price parse_number_format(const struct fc_sheet_reading *reading,
-                                                 const struct fc_sheet_cell *cell)
+/* Reads what a cell's number format shows, such as "€/month". */
+static struct fc_sheet_note format_of(const struct fc_sheet_reading *reading,
+                                      const struct fc_sheet_cell *cell)
 {
-    char text[FC_LOCAL_BYTES];
-    struct fc_sheet_price price;
-    (void)snprintf(text, sizeof text, "1 %s", fc_sheet_format_unit_of(reading, cell));
-    (void)fc_sheet_split_price(fc_ascii_trim(fc_span_str(text)), &price);
-    return price;
+    return fc_sheet_note_read(FC_COL_PRICE, fc_span_str(fc_sheet_format_unit_of(reading, cell)));
 }
 
 /* Returns the cell of the price or the set-up fee, and splits its text into `parts`. Returns NULL
  * if there is none, or if it is published as text and so implies nothing. */
-static const struct fc_sheet_cell *find_charge(const struct fc_sheet_reading *reading,
+static const struct fc_sheet_cell *find_charge(struct fc_sheet_reading *reading,
                                                enum fc_sheet_field_id field,
                                                struct fc_sheet_price *parts)
 {
     const struct fc_sheet_cell *cell = fc_sheet_cells_of(reading, &reading->merged, field);
     *parts = (struct fc_sheet_price){0};
-    if (!cell || fc_local_is_placeholder(cell->text))
+    if (!cell || fc_local_is_placeholder(cell->text) ||
+        fc_sheet_column_remark(reading, field, cell)[0])
         return NULL;
     const bool is_read =
         fc_sheet_split_price(fc_span_str(cell->text), parts) || fc_sheet_is_on_request(cell->text);
@@ -34,9 +30,8 @@ static const struct fc_sheet_cell *find_charge(const struct fc_sheet_reading *re
 static void warn_of_unclear_format(struct fc_sheet_reading *reading,
                                    const struct fc_sheet_cell *price)
 {
-    const struct fc_sheet_price format = parse_number_format(reading, price);
     const char *shown = fc_sheet_format_unit_of(reading, price);
-    if (shown[0] && !format.unit[0] && !format.currency[0])
+    if (format_of(reading, price).remark[0])
         fc_sheet_report(reading, price, "unclear_value", true,
                         "the cell's format shows \"%s\", which names no one currency: add a column "
                         "\"Currency\" with a code such as SEK",
@@ -62,14 +57,13 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     if (strcmp(price->text, fc_sheet_render_cell(&reading->model, node, field, "")) != 0)
         memcpy(currency, parts.currency, sizeof currency);
     if (!currency_cell && !currency[0])
-        memcpy(currency, parse_number_format(reading, price).currency, sizeof currency);
+        memcpy(currency, format_of(reading, price).currency, sizeof currency);
 
-    /* `note` is the text in the heading's brackets. For a new offer, "EUR/month" is cut to "EUR".
-     * For an existing one it stays whole, and so is not recognised; supply_unit says why. */
-    struct fc_span note = fc_span_str(price->column->meaning.note);
-    if (reading->is_new)
-        note = fc_span_take(&note, '/');
-    if (!currency[0] && !fc_local_parse_currency(note, currency)) {
+    /* The currency of "Price (EUR/month)" counts only for a new offer; supply_unit says why. */
+    const struct fc_sheet_note *note = &price->column->note;
+    if (!currency[0] && (reading->is_new || !note->unit[0]))
+        memcpy(currency, note->currency, sizeof currency);
+    if (!currency[0]) {
         if (!currency_cell)
             warn_of_unclear_format(reading, price);
         return;
@@ -106,12 +100,12 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
         strcmp(price->text, fc_sheet_render_cell(&reading->model, node, FC_COL_PRICE, "")) == 0)
         return;
 
-    if (!parts.unit[0] && !unit_cell)
-        parts = parse_number_format(reading, price);
-    const char *unit = parts.unit, *note = price->column->meaning.note;
-    if (!unit[0] && !unit_cell && reading->is_new &&
-        fc_sheet_normalise_unit(fc_span_str(note), unit_buffer))
-        unit = note;
+    const struct fc_sheet_note format = format_of(reading, price);
+    const char *unit = parts.unit;
+    if (!unit[0] && !unit_cell)
+        unit = format.unit;
+    if (!unit[0] && !unit_cell && reading->is_new)
+        unit = price->column->note.unit;
     if (!unit[0])
         return;
 
@@ -131,13 +125,15 @@ void fc_sheet_prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_no
     supply_unit(reading, node);
 }
 
-/* Returns the conditions that the price's text, or else its number format, states. */
-static struct fc_sheet_conditions stated_conditions(const struct fc_sheet_reading *reading)
+/* Returns the conditions that the price's text, or else its number format or heading, states. */
+static struct fc_sheet_conditions stated_conditions(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_price parts;
     const struct fc_sheet_cell *price = find_charge(reading, FC_COL_PRICE, &parts);
     if (price && parts.conditions.tax == FC_SHEET_TAX_UNSTATED)
-        parts.conditions.tax = parse_number_format(reading, price).conditions.tax;
+        parts.conditions.tax = format_of(reading, price).tax;
+    if (price && parts.conditions.tax == FC_SHEET_TAX_UNSTATED)
+        parts.conditions.tax = price->column->note.tax;
     return parts.conditions;
 }
 

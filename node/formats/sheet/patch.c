@@ -186,21 +186,21 @@ static struct value *keep_same_company(const struct patch *patch, const char *sh
 }
 
 /* Returns the value that an item stands for, adding it if it is new. Returns NULL on error. */
-static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *cell,
-                               const char *item)
+static struct value *read_item(struct patch *patch, const struct fc_sheet_item *item)
 {
     struct fc_sheet_model *model = &patch->reading->model;
-    struct value *value = keep_matching(patch, item);
-    if (!value && fc_sheet_fields[patch->field].type == FC_VALUE_PRICE)
-        value = keep_exported_amount(patch, cell, item);
+    const struct fc_sheet_cell *cell = item->cell;
+    const bool has_remark = item->remark || item->column_remark;
+    struct value *value = has_remark ? NULL : keep_matching(patch, item->text);
+    if (!value && !has_remark && fc_sheet_fields[patch->field].type == FC_VALUE_PRICE)
+        value = keep_exported_amount(patch, cell, item->text);
     if (value)
         return value;
 
     /* The item may be another spelling of a value that is already listed. Parse it, and compare
      * again: by IRI, by its rendered text, and as a reformatted number or date. */
     struct fc_sheet_statement *parsed = fc_sheet_alloc(model, sizeof *parsed);
-    if (!parsed || !fc_sheet_read_value(
-                       &(struct fc_sheet_item){patch->reading, patch->field, cell, item}, parsed))
+    if (!parsed || !fc_sheet_read_value(item, parsed))
         return NULL;
     parsed->language = patch->language;
     const char *shown = fc_sheet_render_value(model, patch->field, parsed);
@@ -209,8 +209,8 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
         value = keep_matching(patch, shown);
     if (!value && fc_sheet_fields[patch->field].type == FC_VALUE_COMPANY)
         value = keep_same_company(patch, shown);
-    if (!value)
-        value = keep_reformatted(patch, cell, item, shown);
+    if (!value && !has_remark)
+        value = keep_reformatted(patch, cell, item->text, shown);
     if (value)
         return value;
 
@@ -278,29 +278,28 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
 {
     struct fc_sheet_reading *reading = patch->reading;
     const struct value *previous = NULL;
-    for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
-        struct fc_sheet_items items = fc_sheet_items(patch->field, cell->text);
+    for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next)
         if (!check_readable(reading, cell))
             return false;
-        for (const char *item = fc_sheet_next_item(&reading->model, &items); item;
-             item = fc_sheet_next_item(&reading->model, &items)) {
-            if (handle_placeholder(patch, item))
-                continue;
-            const struct value *value = read_item(patch, cell, item);
-            if (!value)
-                return false;
-            if (previous && report_contradiction(patch, cell, previous, value))
-                return false;
-            if (previous && value != previous && !fc_sheet_fields[patch->field].list) {
-                fc_sheet_report(reading, cell, "conflict", false,
-                                "row %u has another value for the same offer: make them equal, or "
-                                "give different offers different IDs",
-                                reading->book.rows[cells->row].number);
-                return false;
-            }
-            previous = value;
-            patch->filled = true;
+    for (const struct fc_sheet_item *item = fc_sheet_list_items(reading, patch->field, cells); item;
+         item = item->next) {
+        /* "Active" is as good as no status, but not under "Service status (planned)". */
+        const bool is_qualified_status = patch->field == FC_COL_STATUS && item->column_remark &&
+                                         !fc_local_is_placeholder(item->text);
+        if (!is_qualified_status && !item->remark && handle_placeholder(patch, item->text))
+            continue;
+        const struct value *value = read_item(patch, item);
+        if (!value || (previous && report_contradiction(patch, item->cell, previous, value)))
+            return false;
+        if (previous && value != previous && !fc_sheet_fields[patch->field].list) {
+            fc_sheet_report(reading, item->cell, "conflict", false,
+                            "row %u has another value for the same offer: make them equal, or "
+                            "give different offers different IDs",
+                            reading->book.rows[cells->row].number);
+            return false;
         }
+        previous = value;
+        patch->filled = true;
     }
     return true;
 }
@@ -373,16 +372,42 @@ static bool is_misread(const struct patch *patch, const struct value *old)
     return old->statement->node && fc_sheet_company_is_misread(old->statement, old->shown);
 }
 
-/* Whether the only cell is exactly what an export would write. */
+/* Whether an exported cell lists the old values in order, in English or translated. This compares
+ * text, because the release that wrote the cell may have split lists differently. */
+static bool lists_old_values(const struct patch *patch, const char *text)
+{
+    for (const struct value *old = patch->values; old; old = old->next) {
+        struct fc_sheet_items items = fc_sheet_items(patch->field, text);
+        const size_t len = strlen(old->shown);
+        if (strncmp(text, old->shown, len) == 0 && (!text[len] || text[len] == ';')) {
+            text += text[len] ? len + 1 : len;
+        } else {
+            const char *item = fc_sheet_next_item(&patch->reading->model, &items);
+            if (!item || strcmp(fc_sheet_from_local(&patch->reading->model, patch->field, item),
+                                old->shown) != 0)
+                return false;
+            text = items.at;
+        }
+        text += strspn(text, " ");
+    }
+    return !text[0];
+}
+
+/* Whether the only cell is what an export would write, or has written. */
 static bool is_unedited(const struct patch *patch, const struct fc_sheet_cell *cells)
 {
-    if (!patch->values || !cells || cells->next)
+    struct fc_sheet_reading *reading = patch->reading;
+    if (!patch->values || !cells || cells->next ||
+        fc_sheet_column_remark(reading, patch->field, cells)[0])
         return false;
     for (const struct value *old = patch->values; old; old = old->next)
         if (old->is_misread)
             return false;
-    return strcmp(cells->text, fc_sheet_render_cell(&patch->reading->model, patch->node,
-                                                    patch->field, patch->language)) == 0;
+    if (strcmp(cells->text, fc_sheet_render_cell(&reading->model, patch->node, patch->field,
+                                                 patch->language)) == 0)
+        return true;
+    return fc_sheet_is_service_field(patch->field) && is_exported(reading) &&
+           !strchr(cells->text, '\n') && lists_old_values(patch, cells->text);
 }
 
 bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,

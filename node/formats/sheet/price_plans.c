@@ -94,6 +94,8 @@ static bool read_charge(const struct fc_sheet_item *item, const char *text, stru
     if (fc_sheet_is_on_request(text))
         return true;
     (void)fc_sheet_split_price(fc_span_str(text), &out->parts);
+    if (out->parts.conditions.tax == FC_SHEET_TAX_UNSTATED)
+        out->parts.conditions.tax = item->cell->column->note.tax;
     out->amount.datatype = FC_XSD "decimal";
     out->amount.text = fc_sheet_parse_date_or_number(item->reading, item->cell, FC_COL_PRICE, text);
     return out->amount.text != NULL;

@@ -12,6 +12,7 @@
 #define FC_NODE_FORMATS_SHEET_READING_H
 
 #include "node/formats/sheet/cell_text.h"
+#include "node/formats/sheet/column_note.h"
 #include "node/formats/sheet/headings.h"
 #include "node/formats/sheet/local.h"
 #include "node/formats/sheet/sheet.h"
@@ -44,6 +45,7 @@ struct fc_sheet_column {
     enum fc_audience_label audience_label; /* whether the heading is about who may see an offer */
     uint16_t slot;                         /* an index into the reading's `slots` */
     struct fc_heading meaning;             /* the parsed heading */
+    struct fc_sheet_note note;             /* what else the heading says */
     /* A convention's bit is set if some cell is valid only under that convention, as 31/01/2026
      * is. */
     uint8_t evidence;

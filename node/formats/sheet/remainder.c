@@ -77,10 +77,40 @@ static void report_remainder(const struct fc_sheet_item *item, const struct read
                         reader->remedy);
 }
 
+/* Reports an item that has a remark outside its text, and publishes both together. */
+static bool read_with_remark(const struct fc_sheet_item *item, const struct reader *reader,
+                             struct fc_sheet_statement *value)
+{
+    const bool is_kept = reader->as_text != NULL;
+    const char *outcome = is_kept ? "is kept as text" : "cannot be imported";
+    struct fc_sheet_item whole = *item;
+    struct fc_buf text = {0};
+    if (item->column_remark)
+        fc_sheet_report(item->reading, item->cell, "unclear_value", is_kept,
+                        "\"%.80s\" %s, because \"%.60s\" in the column's heading or format may "
+                        "change its meaning: remove that, or give only a language, unit, currency "
+                        "or tax word",
+                        item->text, outcome, item->column_remark);
+    else
+        fc_sheet_report(
+            item->reading, item->cell, "unclear_value", is_kept,
+            "\"%.80s\" %s, because \"%.60s\" may be a remark on it: move remarks to the "
+            "description, and separate items with semicolons",
+            item->text, outcome, item->remark);
+    /* The word "remark" also keeps a sign or a filler word from being ignored. */
+    fc_buf_format(
+        &text, "%s (remark: %s%s%s)", item->text, item->column_remark ? item->column_remark : "",
+        item->column_remark && item->remark ? ", " : "", item->remark ? item->remark : "");
+    whole.text = fc_sheet_adopt_buf(&item->reading->model, &text);
+    return is_kept && reader->as_text(&whole, value);
+}
+
 bool fc_sheet_read_value(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
     const struct reader *reader = &readers[fc_sheet_fields[item->field].type];
     struct fc_span remainder = {0};
+    if (item->column_remark || item->remark)
+        return read_with_remark(item, reader, value);
     if (!fc_sheet_makes_promise(item->field) || !reader->parse)
         return fc_sheet_parse_item(item->reading, item->field, item->cell, item->text, value);
     if (fc_sheet_is_none(item->field, item->text)) {

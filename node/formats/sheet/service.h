@@ -17,6 +17,10 @@ struct fc_sheet_item {
     enum fc_sheet_field_id field;
     const struct fc_sheet_cell *cell;
     const char *text;
+    /* Remarks outside its text that qualify it, or NULL: one from its heading or number format, and
+     * one from another line. */
+    const char *column_remark, *remark;
+    struct fc_sheet_item *next;
 };
 
 /* Converts an item to an RDF value. If a part of its text is not understood, the parser sets
@@ -98,6 +102,9 @@ const char *fc_sheet_with_conditions(struct fc_sheet_model *model, const char *c
  * after it. Separators in brackets do not count. A comma, a slash or "and" counts only between
  * recognised values. */
 size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator);
+
+/* Whether an item is a listed scheme, a country, or a company with a country, as its type asks. */
+bool fc_sheet_is_known_item(enum fc_sheet_value_type type, struct fc_span item);
 
 /* Splits "NAME (DETAILS)". Returns false if the text does not end with brackets. */
 bool fc_sheet_split_brackets(struct fc_span text, struct fc_span *name, struct fc_span *details);
@@ -182,6 +189,17 @@ bool fc_sheet_category_as_text(const struct fc_sheet_item *item, struct fc_sheet
 /* If `added` is an edit of `old`, gives it the statements of `old` that no cell shows. */
 void fc_sheet_copy_hidden_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                                   const struct fc_sheet_node *old, struct fc_sheet_node *added);
+
+/* -- remarks.c --------------------------------------------------------------------------------- */
+
+/* Returns the items of all the cells as a list, without those that are remarks on others. */
+const struct fc_sheet_item *fc_sheet_list_items(struct fc_sheet_reading *reading,
+                                                enum fc_sheet_field_id field,
+                                                const struct fc_sheet_cell *cells);
+
+/* Returns the remark in the heading or the number format of a field's cell, or "". */
+const char *fc_sheet_column_remark(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
+                                   const struct fc_sheet_cell *cell);
 
 /* -- remainder.c ------------------------------------------------------------------------------- */
 

@@ -102,7 +102,7 @@ static size_t weak_separator_length(struct fc_span text)
     return rest.len > 0 && fc_service_word_is_and(word) ? word.len + 2 : 0; /* with both spaces */
 }
 
-static bool is_known(enum fc_sheet_value_type type, struct fc_span item)
+bool fc_sheet_is_known_item(enum fc_sheet_value_type type, struct fc_span item)
 {
     item = fc_ascii_trim(item);
     if (type == FC_VALUE_CERTIFICATE)
@@ -122,7 +122,7 @@ static size_t known_length(enum fc_sheet_value_type type, struct fc_span text,
 {
     size_t item_len = 0;
     *separator_len = 0;
-    if (type == FC_VALUE_COUNTRY && text.len <= COUNTRY_BYTES && is_known(type, text))
+    if (type == FC_VALUE_COUNTRY && text.len <= COUNTRY_BYTES && fc_sheet_is_known_item(type, text))
         return text.len;
     for (size_t at = 0; at < text.len; at = skip_char_or_brackets(text, at)) {
         const bool is_done = type == FC_VALUE_COUNTRY ? at > COUNTRY_BYTES : item_len > 0;
@@ -131,14 +131,15 @@ static size_t known_length(enum fc_sheet_value_type type, struct fc_span text,
         /* Try the text before each weak separator, except within the separator that was found
          * last. */
         const size_t len = weak_separator_length(fc_span_from(text, at));
-        if (len == 0 || at < item_len + *separator_len || !is_known(type, fc_span(text.data, at)))
+        if (len == 0 || at < item_len + *separator_len ||
+            !fc_sheet_is_known_item(type, fc_span(text.data, at)))
             continue;
         item_len = at;
         *separator_len = len;
         if (fc_span_has_at(text, at, ", ")) /* "A, B, and C" */
             *separator_len += weak_separator_length(fc_span_from(text, at + 1));
     }
-    return item_len == 0 && is_known(type, text) ? text.len : item_len;
+    return item_len == 0 && fc_sheet_is_known_item(type, text) ? text.len : item_len;
 }
 
 static bool are_all_known(enum fc_sheet_value_type type, struct fc_span text)
@@ -176,7 +177,7 @@ size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator)
     *separator = 1;
     /* Text that is known as a whole is one item. That test does not work for companies, because "A
      * (US), B (DE)" also looks like one name with a country. */
-    if (text.len > WEAK_LIST_BYTES || (!is_company && is_known(items->type, text)))
+    if (text.len > WEAK_LIST_BYTES || (!is_company && fc_sheet_is_known_item(items->type, text)))
         return text.len;
     const size_t first_len = known_length(items->type, text, &weak_len);
     if (weak_len == 0)
