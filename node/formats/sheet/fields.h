@@ -152,6 +152,11 @@ static inline bool fc_sheet_is_service_value(enum fc_sheet_field_id id)
     return id == FC_COL_SETUP_FEE || (type >= FC_VALUE_UNIT && type <= FC_VALUE_STATUS);
 }
 
+static inline bool fc_sheet_takes_town(enum fc_sheet_field_id id)
+{
+    return id == FC_COL_HOSTING || id == FC_COL_SEAT || id == FC_COL_HEADQUARTERS;
+}
+
 /* Whether "none" is a value of the field, which says more than an empty cell. */
 static inline bool fc_sheet_takes_none(enum fc_sheet_field_id id)
 {

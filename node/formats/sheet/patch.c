@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "node/formats/sheet/service.h"
+#include "node/formats/sheet/site_text.h"
 
 /* One value of the property. */
 struct value {
@@ -366,10 +367,14 @@ static bool is_exported(const struct fc_sheet_reading *reading)
  * corrects the value, but an unedited export changes nothing. */
 static bool is_misread(const struct patch *patch, const struct value *old)
 {
-    if (fc_sheet_fields[patch->field].type != FC_VALUE_COMPANY ||
+    if (!fc_sheet_is_service_field(patch->field) ||
         patch->reading->model.origin != FC_ORIGIN_SHEET || is_exported(patch->reading))
         return false;
-    return old->statement->node && fc_sheet_company_is_misread(old->statement, old->shown);
+    if (!old->statement->node)
+        return fc_sheet_takes_town(patch->field) &&
+               fc_sheet_read_site(fc_span_str(old->shown)).country;
+    return fc_sheet_fields[patch->field].type == FC_VALUE_COMPANY &&
+           fc_sheet_company_is_misread(old->statement, old->shown);
 }
 
 /* Whether an exported cell lists the old values in order, in English or translated. This compares

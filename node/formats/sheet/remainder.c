@@ -44,7 +44,8 @@ static const struct reader {
                               "if it is one, separate certificates with semicolons, and write each "
                               "like " FC_SHEET_CERTIFICATE_EXAMPLE},
     [FC_VALUE_COUNTRY] = {fc_sheet_parse_country, fc_sheet_country_as_text, "is not a country",
-                          "write a country's name or two-letter code, EU or EEA"},
+                          "write a country's name or two-letter code, EU or EEA; for a site or an "
+                          "office, also a town with its country's name, like Roubaix (France)"},
     [FC_VALUE_COMPANY] = {fc_sheet_parse_company, fc_sheet_company_as_text,
                           "is not one company with its country",
                           "write each like Acme Inc. (US), separate them with semicolons, or "

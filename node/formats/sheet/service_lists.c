@@ -4,6 +4,7 @@
  * is three items. But "ISO 27001, in progress" must not become a claim to that certificate, nor
  * "Acme, Inc." two companies. */
 #include "node/formats/sheet/service.h"
+#include "node/formats/sheet/site_text.h"
 #include "store/util/ascii.h"
 
 enum {
@@ -109,7 +110,7 @@ bool fc_sheet_is_known_item(enum fc_sheet_value_type type, struct fc_span item)
         return is_certificate(item);
     if (type == FC_VALUE_COMPANY)
         return fc_sheet_split_company(item).countries.len > 0;
-    return type == FC_VALUE_COUNTRY && fc_sheet_find_country(item);
+    return type == FC_VALUE_COUNTRY && fc_sheet_read_site(item).country;
 }
 
 /* Returns the length of the known item that the text starts with, or 0 if there is none. Sets

@@ -12,6 +12,7 @@
 /* For the periods of the Data Act, article 25, which Gaia-X has no terms for. */
 #define FC_SERVICE_OWN   "urn:fedcat:service#"
 #define FC_SERVICE_CLASS FC_SERVICE_GX "ServiceOffering"
+#define FC_SERVICE_TOWN  FC_SERVICE_SCHEMA "addressLocality"
 
 /* Literals that stand in place of a value. */
 #define FC_SERVICE_NONE       "none"

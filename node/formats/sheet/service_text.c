@@ -2,6 +2,7 @@
  * of cells. Properties are matched by their local names, so that any vocabulary will do. A string
  * such as " issuedBy auditor " lists the accepted names, with a space on each side. */
 #include "node/formats/sheet/service.h"
+#include "node/formats/sheet/site_text.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/append.h"
@@ -53,6 +54,25 @@ static const char *render_country(struct fc_sheet_model *model, const struct fc_
 {
     struct fc_buf text = {0};
     append_countries(node, ADDRESS_LEVELS, &text);
+    return fc_sheet_adopt_buf(model, &text);
+}
+
+/* Shows a town only in an address as a sheet writes it. Other documents keep the cells that the
+ * exports of earlier releases have. */
+static const char *render_site(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+{
+    const struct fc_sheet_statement *location =
+        fc_sheet_find_link(node->first, FC_SERVICE_GX "location");
+    const struct fc_sheet_node *address = location ? location->node : node;
+    const struct fc_sheet_statement *town =
+        fc_sheet_find_statement(address->first, FC_SERVICE_TOWN);
+    const char *country = render_country(model, node);
+    struct fc_buf text = {0};
+    if (!town || !town->text[0] || strlen(country) != 2 ||
+        !fc_sheet_find_statement(address->first, FC_SERVICE_GX "countryCode"))
+        return country;
+    fc_buf_format(&text, "%s (%s)", town->text,
+                  fc_sheet_code_after_town(fc_span_str(town->text), country));
     return fc_sheet_adopt_buf(model, &text);
 }
 
@@ -186,7 +206,7 @@ const char *fc_sheet_render_service_value(struct fc_sheet_model *model,
     if (type == FC_VALUE_CERTIFICATE)
         return render_certificate(model, node);
     if (type == FC_VALUE_COUNTRY)
-        return render_country(model, node);
+        return fc_sheet_takes_town(field) ? render_site(model, node) : render_country(model, node);
     if (type == FC_VALUE_COMPANY)
         return render_company(model, node);
     return node->iri ? node->iri : "";
