@@ -15,6 +15,7 @@
 #include "node/formats/sheet/offer_cells.h"
 #include "node/formats/sheet/offer_price.h"
 #include "node/formats/sheet/service.h"
+#include "node/formats/sheet/unread_columns.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
@@ -360,6 +361,7 @@ static void patch_subject(struct fc_sheet_reading *reading)
         patch_nested(reading, fc_sheet_fields[FC_COL_SEAT].via);
         check_offices(reading);
         patch_nested(reading, fc_sheet_fields[FC_COL_EXIT_MEANS].via);
+        fc_sheet_mark_unread_columns(reading);
     }
 }
 

@@ -284,6 +284,8 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
             return false;
     for (const struct fc_sheet_item *item = fc_sheet_list_items(reading, patch->field, cells); item;
          item = item->next) {
+        if (fc_sheet_is_unread_marker(patch->field, item->text))
+            continue;
         /* "Active" is as good as no status, but not under "Service status (planned)". */
         const bool is_qualified_status = patch->field == FC_COL_STATUS && item->column_remark &&
                                          !fc_local_is_placeholder(item->text);
@@ -427,7 +429,8 @@ bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node
     patch.language = fc_sheet_slot_language(reading, node, slot, cells != NULL);
     for (struct fc_sheet_statement *each = fc_sheet_find_statement(node->first, patch.predicate);
          each; each = fc_sheet_find_statement(each->next, patch.predicate)) {
-        if (!fc_sheet_is_in_language(slot->field, each, patch.language))
+        if (!fc_sheet_is_in_language(slot->field, each, patch.language) ||
+            fc_sheet_is_unread_marker(slot->field, each->text))
             continue;
         const char *shown = fc_sheet_render_value(model, slot->field, each);
         struct value *old = shown[0] ? append_value(&patch, each, shown) : NULL;

@@ -128,6 +128,11 @@ bool fc_sheet_is_none(enum fc_sheet_field_id field, const char *text);
 /* Whether an item says that the field has no value: "n/a", or "active" as a status. */
 bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *item);
 
+/* Whether a value or an item of the field is a marker (unread_columns.h), which applying a column
+ * leaves alone. */
+#define FC_SHEET_MARKER_START "unknown place or party in the column \""
+bool fc_sheet_is_unread_marker(enum fc_sheet_field_id field, const char *text);
+
 /* These find a status or a usage rule by its name in any language, or return NULL. */
 const struct fc_code *fc_sheet_find_status(const char *text);
 const struct fc_service_rule *fc_sheet_find_rule(const char *text);

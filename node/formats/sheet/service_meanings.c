@@ -99,3 +99,10 @@ const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
         type == FC_VALUE_COUNTRY ? fc_sheet_find_country(fc_span_str(item)) : NULL;
     return country ? country : item;
 }
+
+bool fc_sheet_is_unread_marker(enum fc_sheet_field_id field, const char *text)
+{
+    return (field == FC_COL_HOSTING || field == FC_COL_SUBCONTRACTORS) &&
+           fc_span_begins(fc_span_str(text), fc_span_str(FC_SHEET_MARKER_START)) &&
+           fc_span_ends(fc_span_str(text), "\"");
+}
