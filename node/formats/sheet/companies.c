@@ -97,6 +97,10 @@ bool fc_sheet_company_as_text(const struct fc_sheet_item *item, struct fc_sheet_
 
 bool fc_sheet_is_same_company(const char *a, const char *b)
 {
+    /* Most pairs differ in their names, which is quicker to see. */
+    const char *brackets = strrchr(a, '(');
+    if (!brackets || strlen(a) != strlen(b) || strncmp(a, b, (size_t)(brackets - a)) != 0)
+        return false;
     const struct company left = read_company(a), right = read_company(b);
     bool is_same = left.remainder.len + right.remainder.len == 0 &&
                    fc_span_eq(left.name, right.name) &&

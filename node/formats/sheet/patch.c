@@ -365,12 +365,17 @@ static bool is_exported(const struct fc_sheet_reading *reading)
     return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
 }
 
-/* Whether an earlier release took a value from a sheet and misread it. Importing that sheet again
- * corrects the value, but an unedited export changes nothing. */
+/* Whether the cells may be those from which an earlier release made the service. Importing them
+ * again corrects what that release misread, whereas an unedited export changes nothing. */
+static bool is_own_sheet(const struct patch *patch)
+{
+    return fc_sheet_is_service_field(patch->field) &&
+           patch->reading->model.origin == FC_ORIGIN_SHEET && !is_exported(patch->reading);
+}
+
 static bool is_misread(const struct patch *patch, const struct value *old)
 {
-    if (!fc_sheet_is_service_field(patch->field) ||
-        patch->reading->model.origin != FC_ORIGIN_SHEET || is_exported(patch->reading))
+    if (!is_own_sheet(patch))
         return false;
     if (!old->statement->node)
         return fc_sheet_takes_town(patch->field) &&
@@ -407,9 +412,9 @@ static bool is_unedited(const struct patch *patch, const struct fc_sheet_cell *c
     if (!patch->values || !cells || cells->next ||
         fc_sheet_column_remark(reading, patch->field, cells)[0])
         return false;
-    for (const struct value *old = patch->values; old; old = old->next)
-        if (old->is_misread)
-            return false;
+    const bool is_cut = strlen(cells->text) > FC_SHEET_SHOWN_BYTES / 2;
+    if (is_own_sheet(patch) && !is_cut)
+        return false;
     if (strcmp(cells->text, fc_sheet_render_cell(&reading->model, patch->node, patch->field,
                                                  patch->language)) == 0)
         return true;

@@ -8,7 +8,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 
-enum { NAME_BYTES = 512 }; /* of a plan */
+enum { NAME_COLONS = 3 }; /* after which a plan's price is looked for */
 
 /* Whether an item starts with "NAME:". */
 static bool has_plan_name(const char *item, struct fc_span name)
@@ -198,12 +198,16 @@ static const char *find_colon(const char *text)
 {
     const char *colon = NULL;
     bool is_in_brackets = false;
-    for (const char *at = text; *at && at < text + NAME_BYTES; at++) {
+    size_t tries = 0;
+    const char *last_bracket = strrchr(text, ')');
+    for (const char *at = text; *at; at++) {
         if (*at == '(' || *at == ')')
             is_in_brackets = *at == '(';
-        if (*at != ':' || (is_in_brackets && strchr(at, ')')))
+        if (*at != ':' || (is_in_brackets && last_bracket && at < last_bracket))
             continue;
         colon = at;
+        if (++tries > NAME_COLONS)
+            continue;
         const struct fc_span rest = fc_ascii_strip(fc_span_str(at + 1));
         if (fc_sheet_price_remainder(rest).len < rest.len)
             break;

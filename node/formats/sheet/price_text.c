@@ -6,6 +6,8 @@
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
 
+enum { PRICE_WORDS = 16 }; /* more are a sentence, in which a search for phrases would be slow */
+
 static bool read_amount(struct fc_span text, struct fc_sheet_price *out)
 {
     char digits[FC_LOCAL_BYTES];
@@ -26,7 +28,7 @@ static bool is_unlisted_unit(const char *text)
 }
 
 /* Splits "250 €/month" at each slash or space in turn, from the right. */
-static bool read_amount_and_unit(const char *text, bool takes_unlisted, struct fc_sheet_price *out)
+static bool read_amount_and_unit(const char *text, struct fc_sheet_price *out)
 {
     char unit[FC_LOCAL_BYTES];
     if (read_amount(fc_span_str(text), out))
@@ -38,7 +40,7 @@ static bool read_amount_and_unit(const char *text, bool takes_unlisted, struct f
         if (strlen(rest) >= sizeof out->unit || !read_amount(fc_ascii_trim(fc_span(text, at)), out))
             continue;
         if (fc_sheet_normalise_unit(fc_span_str(rest), unit) ||
-            (takes_unlisted && text[at] == '/' && is_unlisted_unit(rest))) {
+            (text[at] == '/' && is_unlisted_unit(rest))) {
             memcpy(out->unit, rest, strlen(rest) + 1);
             return true;
         }
@@ -58,18 +60,29 @@ static void copy_as_line(struct fc_span text, char out[FC_PRICE_TEXT_BYTES])
     out[len] = '\0';
 }
 
+static size_t count_spaces(const char *text)
+{
+    size_t count = 0;
+    for (; *text; text++)
+        if (*text == ' ' && text[1] != ' ')
+            count++;
+    return count;
+}
+
 static bool read_price(struct fc_span text, struct fc_sheet_price *out)
 {
     char line[FC_PRICE_TEXT_BYTES];
     if (text.len >= sizeof line)
         return false;
     copy_as_line(text, line);
-    if (read_amount_and_unit(line, false, out))
+    if (count_spaces(line) >= PRICE_WORDS)
+        return false;
+    if (read_amount(fc_span_str(line), out))
         return true;
     out->conditions.tax = fc_price_words_take_tax(line);
     out->conditions.is_lowest = fc_price_words_take_from(line);
     /* "From 0" gives no price, and must not make the offer free. */
-    return read_amount_and_unit(line, true, out) &&
+    return read_amount_and_unit(line, out) &&
            (!out->conditions.is_lowest || strpbrk(out->amount, "123456789"));
 }
 

@@ -10,7 +10,10 @@ static const struct {
 #include "price_words.inc"
 };
 
-enum { PHRASE_BYTES = 48 };
+enum {
+    PHRASE_BYTES = 48,
+    BESIDE_BYTES = 24, /* of a tax phrase, on either side of its keyword */
+};
 
 bool fc_price_word_is(struct fc_span text, const char *meaning)
 {
@@ -105,17 +108,38 @@ static void remove_phrase(char *text, size_t start, size_t end)
     memmove(text + start, text + end, strlen(text + end) + 1);
 }
 
+/* Finds the first word that every tax phrase has: the tax's name, "net" or "gross". Single letters
+ * with full stops are joined, as in "T.T.C.". */
+static bool find_keyword(const char *text, struct fc_word *word)
+{
+    struct fc_word_reader reader = fc_word_reader(fc_span_str(text));
+    while (fc_word_next(&reader, word)) {
+        size_t end = word->end;
+        while (word->len == 1 && text[end] == '.' && fc_ascii_letter((uint8_t)text[end + 1]))
+            end += 2;
+        const struct fc_span typed = fc_span(text + word->at, end - word->at);
+        if (fc_price_word_is(typed, "tax") || fc_price_word_is(typed, "net") ||
+            fc_price_word_is(typed, "gross"))
+            return true;
+    }
+    return false;
+}
+
+/* Tries the texts around the keyword, the longest first. */
 enum fc_sheet_tax fc_price_words_take_tax(char text[FC_PRICE_TEXT_BYTES])
 {
-    for (size_t start = 0; text[start]; start++) {
-        if (!may_start_phrase(text, start))
-            continue;
-        for (size_t len = strnlen(text + start, PHRASE_BYTES); len > 0; len--) {
-            if (!strchr(" ,/)", text[start + len]) || text[start + len - 1] == ' ')
+    struct fc_word keyword;
+    if (!find_keyword(text, &keyword))
+        return FC_SHEET_TAX_UNSTATED;
+    const size_t first = keyword.at > BESIDE_BYTES ? keyword.at - BESIDE_BYTES : 0;
+    const size_t last = keyword.end + strnlen(text + keyword.end, BESIDE_BYTES);
+    for (size_t start = first; start <= keyword.at; start++) {
+        for (size_t end = last; end >= keyword.end && may_start_phrase(text, start); end--) {
+            if (!strchr(" ,/)", text[end]) || text[end - 1] == ' ')
                 continue;
-            const enum fc_sheet_tax tax = tax_of_phrase(fc_span(text + start, len));
+            const enum fc_sheet_tax tax = tax_of_phrase(fc_span(text + start, end - start));
             if (tax != FC_SHEET_TAX_UNSTATED) {
-                remove_phrase(text, start, start + len);
+                remove_phrase(text, start, end);
                 return tax;
             }
         }

@@ -6,6 +6,9 @@
 #include "node/formats/sheet/service.h"
 #include "store/model/description/offer_terms.h"
 #include "store/util/append.h"
+#include "store/util/text.h"
+
+enum { REMARK_BYTES = 200 }; /* that are published with each item */
 
 static bool unit_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
@@ -99,9 +102,12 @@ static bool read_with_remark(const struct fc_sheet_item *item, const struct read
             "description, and separate items with semicolons",
             item->text, outcome, item->remark);
     /* The word "remark" also keeps a sign or a filler word from being ignored. */
-    fc_buf_format(
-        &text, "%s (remark: %s%s%s)", item->text, item->column_remark ? item->column_remark : "",
-        item->column_remark && item->remark ? ", " : "", item->remark ? item->remark : "");
+    fc_buf_format(&text, "%s (remark: ", item->text);
+    if (item->column_remark)
+        fc_buf_format(&text, "%s%s", item->column_remark, item->remark ? ", " : "");
+    if (item->remark)
+        fc_buf_append(&text, item->remark, fc_utf8_fit(fc_span_str(item->remark), REMARK_BYTES));
+    fc_buf_text(&text, ")");
     whole.text = fc_sheet_adopt_buf(&item->reading->model, &text);
     return is_kept && reader->as_text(&whole, value);
 }

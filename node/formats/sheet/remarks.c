@@ -12,6 +12,8 @@
 #include "store/util/ascii.h"
 #include "store/util/text/words.h"
 
+enum { CONTINUED_BYTES = 200 }; /* of an item to which brackets are still appended */
+
 struct lister {
     struct fc_sheet_item *first, *last;
     struct fc_sheet_item *line;        /* the first item of the last one's line */
@@ -69,20 +71,13 @@ static bool is_known(const struct fc_sheet_item *item, const char *text)
     return fc_sheet_is_known_item(fc_sheet_fields[item->field].type, fc_span_str(text));
 }
 
-static void qualify(struct fc_sheet_item *item, const char *remark)
-{
-    struct fc_buf both = {0};
-    if (item->remark && strlen(item->remark) < FC_HEADING_BYTES)
-        fc_buf_format(&both, "%s, ", item->remark);
-    fc_buf_text(&both, remark);
-    item->remark = fc_sheet_adopt_buf(&item->reading->model, &both);
-}
-
+/* One remark is enough to void an item, so it keeps its first. */
 static void qualify_line(const struct lister *lister, const struct fc_sheet_item *end,
                          const char *remark)
 {
     for (struct fc_sheet_item *each = lister->line; each != end; each = each->next)
-        qualify(each, remark);
+        if (!each->remark)
+            each->remark = remark;
 }
 
 /* Appends the brackets to the last item, whose parser may understand them: "(until 2030)". */
@@ -90,6 +85,10 @@ static void continue_line(const struct lister *lister, const char *brackets)
 {
     struct fc_sheet_item *last = lister->last;
     struct fc_buf text = {0};
+    if (strlen(last->text) > CONTINUED_BYTES) {
+        qualify_line(lister, NULL, brackets);
+        return;
+    }
     fc_buf_format(&text, "%s %s", last->text, brackets);
     last->text = fc_sheet_adopt_buf(&last->reading->model, &text);
     qualify_line(lister, last, brackets);
@@ -116,8 +115,7 @@ static bool is_lone_sign(const char *text)
 static bool take_remark(struct lister *lister, const struct fc_sheet_item *item, bool is_new_line)
 {
     const struct fc_sheet_item *last = lister->last;
-    const bool may_continue = last && strlen(last->text) < FC_SHEET_SHOWN_BYTES / 16;
-    if (is_bracketed(item->text) && may_continue && !lister->is_label_unused) {
+    if (is_bracketed(item->text) && last && !lister->is_label_unused) {
         continue_line(lister, item->text);
         return true;
     }
@@ -140,7 +138,7 @@ static bool take_remark(struct lister *lister, const struct fc_sheet_item *item,
 static void append_item(struct lister *lister, struct fc_sheet_item *item, bool is_same_line)
 {
     if (lister->label && lister->label != item)
-        qualify(item, lister->label->text);
+        item->remark = lister->label->text;
     lister->is_label_unused = false;
     *(lister->last ? &lister->last->next : &lister->first) = item;
     lister->last = item;

@@ -91,22 +91,38 @@ static bool states_countries(const struct fc_sheet_slot *slot)
     return type == FC_VALUE_COUNTRY || type == FC_VALUE_COMPANY;
 }
 
-/* Returns a country in the text that no column of countries or companies has, or NULL. */
-static const char *find_unstated_country(struct fc_sheet_reading *reading, const char *text)
+static void add_stated_countries(struct fc_sheet_reading *reading, struct fc_sheet_countries *set)
 {
-    struct fc_sheet_countries found = {0}, stated = {0};
-    add_cell_countries(&reading->model, &found, text, false);
-    for (size_t i = 0; found.count > 0 && i < reading->slot_count; i++)
+    for (size_t i = 0; i < reading->slot_count; i++)
         for (const struct fc_sheet_cell *cell = reading->merged.cells[i];
              cell && states_countries(&reading->slots[i]); cell = cell->next)
-            add_cell_countries(&reading->model, &stated, cell->text, true);
+            add_cell_countries(&reading->model, set, cell->text, true);
+}
+
+/* The countries in the columns of countries and companies, which are read when first needed. */
+struct stated {
+    bool is_read;
+    struct fc_sheet_countries countries;
+};
+
+/* Returns a country in the text that is not stated, or NULL. */
+static const char *find_unstated_country(struct fc_sheet_reading *reading, struct stated *stated,
+                                         const char *text)
+{
+    struct fc_sheet_countries found = {0};
+    add_cell_countries(&reading->model, &found, text, false);
+    if (found.count > 0 && !stated->is_read) {
+        add_stated_countries(reading, &stated->countries);
+        stated->is_read = true;
+    }
     for (size_t i = 0; i < found.count; i++)
-        if (!fc_sheet_has_country(&stated, found.codes[i]))
+        if (!fc_sheet_has_country(&stated->countries, found.codes[i]))
             return found.codes[i];
     return NULL;
 }
 
-static void add_row_markers(struct fc_sheet_reading *reading, size_t row, struct markers *markers)
+static void add_row_markers(struct fc_sheet_reading *reading, size_t row, struct stated *stated,
+                            struct markers *markers)
 {
     const struct fc_workbook *book = &reading->book;
     const struct fc_cell *cells = book->cells + book->rows[row].first;
@@ -116,7 +132,7 @@ static void add_row_markers(struct fc_sheet_reading *reading, size_t row, struct
             .row = row,
             .text = fc_workbook_text(book, cells[i].text)};
         const char *country =
-            cell.column->is_imported ? NULL : find_unstated_country(reading, cell.text);
+            cell.column->is_imported ? NULL : find_unstated_country(reading, stated, cell.text);
         if (!country)
             continue;
         char letters[FC_COLUMN_NAME_BYTES];
@@ -191,8 +207,9 @@ static void apply_markers(struct fc_sheet_reading *reading, enum fc_sheet_field_
 void fc_sheet_mark_unread_columns(struct fc_sheet_reading *reading)
 {
     struct markers markers = {0};
+    struct stated stated = {0};
     for (size_t i = 0; i < reading->row_count; i++)
-        add_row_markers(reading, reading->rows[i].index, &markers);
+        add_row_markers(reading, reading->rows[i].index, &stated, &markers);
     apply_markers(reading, FC_COL_HOSTING, markers);
     apply_markers(reading, FC_COL_SUBCONTRACTORS, markers);
 }
