@@ -29,6 +29,14 @@ jq -n '{"@context": {"@vocab": "https://schema.org/"}, "@id": "urn:x:form", "@ty
              {price: "5", priceCurrency: "EUR"}]}' >form.json
 fc solo publish form.json >out 2>err
 fc solo export --out old.csv >out 2>err
+if [ -z "${RELEASED:-}" ] || ! released_before 0.5.0; then
+    cat >typed.csv <<'END'
+ID;Type;Title;Sitz;Hauptsitz;Speicherort;Mutterkonzern;Zertifikate;Preis
+urn:x:typed;Service;Typed;DE;DE;"Leipzig (DE), Lyon (FR); Italy";Orbit Corp. (USA) über Orbit BV (NL);"C5; (geplant)";5 €/Monat netto
+END
+    imports '1 new' typed.csv
+    fc solo export --language de --out typed-export.csv >out 2>err
+fi
 
 stop solo
 unset 'PROGRAM[solo]'
@@ -37,13 +45,22 @@ imports '1 unchanged' services.csv
 imports '1 unchanged' datasets.csv
 imports '3 unchanged' old.csv
 fc solo export --out new.csv >out 2>err
-imports '3 unchanged' new.csv
+imports ' 0 new, 0 changed' new.csv
 sed 's/Queues/Fast queues/' old.csv >edited.csv
 imports '1 changed, 2 unchanged' edited.csv
 fc solo get urn:x:form --about --json | jq -e '.description |
     (.terms | length) == 1 and (.certifications | length) == 1 and (.prices | length) == 2' >out
 fc solo get urn:x:maps --about --json | jq -e '.description |
     .modified == "2026-01-02" and .price.amount == "3" and (.themes | length) == 1' >out
+
+# What release 0.5 misread stays in its export, and is corrected by the provider's own sheet.
+if [ -e typed.csv ]; then
+    imports ' 0 new, 0 changed' typed-export.csv
+    imports ' 0 new' typed.csv
+    for wanted in '1 hosting-only:EU' '0 jurisdiction-only:EU' '0 certified:c5' '1 price:<6EUR/month'; do
+        fc solo search --json "${wanted#* }" | jq -e ".total == ${wanted% *}" >out || fail "not $wanted"
+    done
+fi
 
 # "Status" is no heading for a service's status, for it may ask for secrecy.
 sed 's/withdrawn/internal/' services.csv >secret.csv

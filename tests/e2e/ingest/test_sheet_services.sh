@@ -108,8 +108,9 @@ for heading in Headquarters 'Governing law' Subcontractors; do
     finds 0 jurisdiction-only:EU
     sets "$heading" DE
 done
-doubts Subcontractors 'Acme, Globex (DE)' 'read as one company'
+doubts Subcontractors 'Acme, Globex (DE)' 'not one company.*"Globex"'
 doubts 'Price unit' 'per fortnight' 'not a known unit'
+doubts Price '100 EUR/month + 0.02 EUR/GB' 'Other plans'
 doubts 'Notice period' 30 'has no unit'
 doubts 'Service status' paused 'not a status'
 doubts Terms 'see our website' 'not a URL'
@@ -118,8 +119,7 @@ refuses Certifications 'ISO 27001 (31.12.2030)' 'unclear.*until 2029'
 refuses Certifications 'ISO 27001 (until 01/02/2030)' 'ambiguous.*--dates'
 refuses Certifications 'ISO 27001 (from 2030, until 2029)' 'before it starts'
 refuses Subcontractors 'none; Acme (US)' 'remove one of them'
-refuses Price '12 TTC' 'not a valid number'
-refuses Price '100 EUR/month + 0.02 EUR/GB' 'Other plans'
+refuses Price 'about 12' 'not a valid number'
 refuses 'Set-up fee' '5 €/month' 'due once'
 refuses 'Other plans' 'Pro: 5 EUR/month + 1 USD once' 'one currency'
 refuses 'Rules of use' 'be nice' 'not a listed rule'

@@ -193,7 +193,7 @@ static void prices_and_gaps_may_be_words(void **state)
     assert_null(strstr(document, "\"2024\""));
     IMPORTS("Title;Description;Price (net)\nB;x;12\n", "added");
     assert_null(strstr(document, "NET"));
-    IMPORTS("Title;Description;Price\nC;x;12 TTC\n", "invalid_number:C2 failed");
+    IMPORTS("Title;Description;Price\nC;x;about 12\n", "invalid_number:C2 failed");
     IMPORTS("Title;Description;Link;Size\nD;x;https://a.example/;2 Mt\n", "added");
     HAS("2000000");
 }
