@@ -154,6 +154,32 @@ async function editSheetOffer(page) {
   assert.deepEqual(await statements(hit), before);
 }
 
+/* What clerks type, with a remark that is not understood in the second offer. */
+const TYPED = [
+  { title: "Locker", price: "ab 250 € HT/mois", fee: "100 € TTC", certificate: "ISO 27001 (bis 31.03.2098) und C5", company: "Acme Inc. (USA) über Acme BV" },
+  { title: "Drawer", price: "2 €/Monat im ersten Jahr", fee: "", certificate: "ISO 27001 ✗", company: "Acme (Delaware) via Acme BV" },
+];
+
+async function sameTextAsSheet(page, { title, price, fee, certificate, company }) {
+  await page.goto(`${node.url}/account/offers/new/service`);
+  await fill(page, { title: `Form ${title}`, description: "Typed." });
+  await unfold(page);
+  await fill(lastGroup(page, "offers"), { price, priceSpecification: fee });
+  await fill(await addGroup(page, "hasCertification"), { name: certificate });
+  await fill(await addGroup(page, "subContractors"), { legalName: company, applicableJurisdiction: { label: "Netherlands" } });
+  await submit(page);
+  const csv = `ID;Type;Title;Description;Price;Set-up fee;Certifications;Subcontractors
+https://cloud.example/${title};Service;Sheet ${title};Typed.;${price};${fee};${certificate};${company} (NL)`;
+  await api("POST", `${own}/sheet?language=en&plan=${(await api("POST", `${own}/sheet/preview?language=en`, csv)).plan}`, csv);
+  const form = await hitOf(`"Form ${title}"`), sheet = await hitOf(`"Sheet ${title}"`);
+  const typed = async (hit) => (await statements(hit)).filter((it) => /offers|hasCertification|subContractors/.test(it));
+  assert.deepEqual(await typed(form), await typed(sheet));
+  await edit(page, sheet);
+  await fill(page, { description: "Edited." });
+  await submit(page);
+  assert.deepEqual(await typed(form), await typed(sheet));
+}
+
 /* The form of release 0.4 wrote the first of these. */
 async function editEarlierOffers(page) {
   const post = (document) => api("POST", entries, JSON.stringify(document));
@@ -249,6 +275,7 @@ await test("Services in My offers", async (t) => {
     await t.test("the form takes every fact that buyers filter by", () => fillForm(page));
     await t.test("a sheet gives the same statements, and downloads import unchanged", sameAsSheet);
     await t.test("an offer from a sheet is edited in the form without loss", () => editSheetOffer(page));
+    for (const typed of TYPED) await t.test(`the form reads "${typed.price}" as a sheet does`, () => sameTextAsSheet(page, typed));
     await t.test("earlier offers open, and can get the new facts", () => editEarlierOffers(page));
     await t.test("credential files are previewed, and published as they are", () => publishCredentials(page));
     await t.test("a credential file is restricted to a group", restrictCredential);

@@ -33,6 +33,7 @@ static const char prefixes[] = "@prefix sh: <http://www.w3.org/ns/shacl#> .\n"
 #define STRING      "sh:datatype xsd:string; "
 #define DATE        "sh:datatype xsd:date; "
 #define DECIMAL     "sh:datatype xsd:decimal; "
+#define BOOLEAN     "sh:datatype xsd:boolean; "
 #define CURRENCY    "sh:in ('EUR' 'BGN' 'CHF' 'CZK' 'DKK' 'GBP' 'HUF' 'NOK' 'PLN' 'RON' 'SEK' 'USD'); "
 #define CLASS(name) "sh:class " name "; "
 
@@ -160,6 +161,8 @@ static const struct property service_properties[] = {
     {PLANS, "s:unitText", ONE STRING, true},
     {PLANS, "s:priceSpecification", ONE CLASS("s:UnitPriceSpecification"), true},
     {PLANS, "s:name", ONE STRING, true},
+    {PLANS, "s:minPrice", ONE DECIMAL},
+    {PLANS, "s:valueAddedTaxIncluded", ONE BOOLEAN},
     {"s:Certification", "s:name", REQUIRED ONE STRING},
     {"s:Certification", "s:issuedBy", ONE CLASS("s:Organization"), true},
     {"s:Certification", "s:url", ONE IRI, true},

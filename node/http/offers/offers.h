@@ -12,7 +12,7 @@ enum {
     FC_OFFERS_SOURCES_MAX = 10, /* sources that one participant may add in the browser */
 };
 
-fc_http_handler fc_offers_get_forms, fc_offers_get_form;
+fc_http_handler fc_offers_get_forms, fc_offers_get_form, fc_offers_post_row;
 fc_http_handler fc_offers_get_entry, fc_offers_post_preview, fc_offers_get_groups;
 fc_http_handler fc_offers_get_labels;
 fc_http_handler fc_offers_get_template, fc_offers_get_sheet, fc_offers_get_restricted;

@@ -7,12 +7,14 @@ enum {
     PROVIDER = FC_HTTP_PUBLISHER | FC_HTTP_IF_OFFERS,
     PREVIEW = PROVIDER | FC_HTTP_NO_CHANGE, /* a POST that changes nothing, and is not audited */
     SOURCE_BODY_BYTES = 4096,
+    ROW_BODY_BYTES = 4096,
 };
 
 /* The columns are method, path, handler, largest body and flags. */
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/account/forms", fc_offers_get_forms, 0, PROVIDER},
     {FC_HTTP_GET, "/v1/account/form", fc_offers_get_form, 0, PROVIDER},
+    {FC_HTTP_POST, "/v1/account/row", fc_offers_post_row, ROW_BODY_BYTES, PREVIEW},
     {FC_HTTP_GET, "/v1/account/template", fc_offers_get_template, 0, PROVIDER},
     {FC_HTTP_GET, "/v1/account/participants/{participant}/entries/{key}", fc_offers_get_entry, 0,
      PROVIDER},

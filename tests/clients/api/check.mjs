@@ -168,6 +168,7 @@ const asked = {
   offerForm: [[{ query: { kind: "dataset", class: "http://www.w3.org/ns/dcat#Dataset" }, headers: auth }, 200],
     [{ query: { shape: 99999 }, headers: auth }, 404]],
   offerForEditing: [[{ path: at(), headers: auth }, 200], [{ path: at(participant, none), headers: auth }, 404]],
+  offerRow: [[{ body: "Title,Type,Price\nStore,Service,from 9 EUR/month\n", headers: { ...auth, "Content-Type": "text/csv" } }, 200]],
   offerPreview: [[put(untitled), 200]],
   sheetTemplate: [[{ headers: auth }, 200], [{ query: { format: "pdf" }, headers: auth }, 400]],
   sheetExport: [[{ path: at(), headers: auth }, 200]],

@@ -127,7 +127,7 @@ NO_ENTRY = {f"POST {it}" for it in (
     "/dsp/2025-1/negotiations/{rest}", "/dsp/2025-1/transfers/{rest}", "/xfsc/assets/validate",
     "/xfsc/schemas", "/xfsc/verification", "/xfsc/query", "/xfsc/query/search", "/v1/session",
     "/v1/account/participants/{participant}/preview", "/api/3/action/{action}",
-    "/api/action/{action}")} | {
+    "/v1/account/row", "/api/action/{action}")} | {
         "DELETE /xfsc/schemas/{id}", "PUT /xfsc/schemas/{id}", "DELETE /v1/session"}
 
 

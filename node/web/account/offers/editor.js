@@ -31,8 +31,9 @@ import {
 } from "./parts.js";
 import { documentOf } from "./patch.js";
 import { arrangeForm, SERVICE } from "./service.js";
+import { readTyped } from "./typed.js";
 import { isFilled, localName } from "./values.js";
-/** @import { Audience, Draft, Entry, Finding, LabelLosses, LoadForm, Page } from "./types.js" */
+/** @import { Audience, Draft, Entry, Finding, LabelLosses, LoadForm, Page, TypedRow } from "./types.js" */
 
 const DEBOUNCE_MS = 400;
 
@@ -57,6 +58,18 @@ function formLoader({ signal }, kind) {
       forms.set(key, kind === "service" ? arrangeForm(form) : form);
     }
     return forms.get(key);
+  };
+}
+
+/**
+ * Returns a function that has the node read a row of CSV, and caches the results.
+ * @type {(page: Page) => (csv: string) => Promise<TypedRow>}
+ */
+function rowReader({ signal }) {
+  const rows = new Map();
+  return async (body) => {
+    if (!rows.has(body)) rows.set(body, await send("POST", "/v1/account/row", { body, type: "text/csv", signal }));
+    return rows.get(body);
   };
 }
 
@@ -116,6 +129,7 @@ class Editor {
     /* Whether untouched fields show their errors too. For a new offer they do so only after the first submit. */
     this.showAll = Boolean(keyHash);
     this.initial = documentOf(draft);
+    this.readRow = rowReader(page);
     this.view = new FormView(draft, () => this.scheduleCheck());
     this.publish = guardAction(this.summary, (_, anyway) => this.submit(anyway));
   }
@@ -150,13 +164,15 @@ class Editor {
   async check() {
     clearTimeout(this.timer);
     const checkNumber = ++this.checkNumber;
+    const typed = await readTyped(this.draft, this.readRow);
+    if (checkNumber === this.checkNumber) typed.store();
     const body = documentOf(this.draft);
     const { signal } = this.page;
     this.latestLosses = this.showPreview(body);
     const verdict = await send("POST", "/v1/validate", { body, type: JSON_LD, signal }).catch(() => ({
       verdict: "unchecked",
     }));
-    const findings = findingsOf(this.draft, verdict.results ?? []);
+    const findings = [...typed.findings, ...findingsOf(this.draft, verdict.results ?? [])];
     if (verdict.verdict === "unchecked") findings.push({ text: t("offers.unchecked") });
     if (checkNumber !== this.checkNumber) return findings;
     const count = findings.filter((it) => !it.warning).length;
@@ -179,6 +195,7 @@ class Editor {
    * @param {boolean} [anyway] publish although the rules are not met
    */
   async submit(anyway) {
+    (await readTyped(this.draft, this.readRow)).store();
     const body = documentOf(this.draft);
     if (this.keyHash && body === this.draft.entry.text && this.audience.group() === this.initialGroup)
       return this.leave(t("offers.unchanged"));

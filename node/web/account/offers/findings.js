@@ -5,8 +5,8 @@
  * fault, and `path` is the property. */
 import { t } from "../../js/i18n.js";
 import { adviceOf, isError, reportView, subjectOf } from "../../js/verdict_view.js";
-import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, toTerm } from "./values.js";
-/** @import { Draft, Finding, Group, Slot, Violation } from "./types.js" */
+import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, toTerm, valuesOf } from "./values.js";
+/** @import { Draft, Finding, Group, Slot, Value, Violation } from "./types.js" */
 /** @import { ViolationReport } from "../../types.js" */
 
 /* Classes whose instances a provider only picks or names. The form has no fields for their properties. */
@@ -45,15 +45,24 @@ const slotsOf = (group) =>
     ...slot.values.flatMap((it) => (it.group && isFilled(it) && isDescribed(it.group) ? slotsOf(it.group) : [])),
   ]);
 
+/** @type {(slot: Slot, value: Value) => boolean} */
+const isKeptAsText = ({ field }, value) =>
+  value.term ? /[^\d.]/.test(value.text) : isUnchanged(value) && Boolean(toTerm(field, value).error);
+
 /**
- * Whether a price plan needs a currency, which "on request" and "0" do not.
+ * Whether a price plan needs a currency, which "on request", "0" and a price that was kept as text do not.
  * @type {(group: Group) => boolean}
  */
 const hasAmount = ({ slots }) =>
   slots.some(
-    ({ field, values }) =>
-      field.datatype?.endsWith("#decimal") && values.some((it) => isFilled(it) && /[1-9]/.test(it.text)),
+    (slot) =>
+      slot.field.datatype?.endsWith("#decimal") &&
+      valuesOf(slot).some((it) => isFilled(it) && /[1-9]/.test(it.text) && !isKeptAsText(slot, it)),
   );
+
+/** @type {(group: Group) => boolean} */
+const hasLowestPrice = ({ slots }) =>
+  slots.some((it) => localName(it.field.property) === "minPrice" && valuesOf(it).some(isFilled));
 
 /**
  * Finds an invalid value or a missing required one. A finding with `blocks` cannot be overridden by "publish
@@ -61,7 +70,7 @@ const hasAmount = ({ slots }) =>
  * @type {(draft: Draft, group: Group, slot: Slot) => Finding | undefined}
  */
 function checkSlot(draft, group, slot) {
-  const filled = slot.values.filter(isFilled);
+  const filled = valuesOf(slot).filter(isFilled);
   for (const value of filled) {
     /* Only what the user entered is checked. A value has `before` if it came from the stored document. */
     let error;
@@ -74,6 +83,7 @@ function checkSlot(draft, group, slot) {
   }
   if (slot.field.level !== "required" || filled.length > 0) return undefined;
   if (localName(slot.field.property) === "priceCurrency" && !hasAmount(group)) return undefined;
+  if (localName(slot.field.property) === "price" && hasLowestPrice(group)) return undefined;
   /* A missing value blocks publishing only at the top level of a new entry, which has no ETag yet. */
   return { slot, text: t("offers.error.required"), blocks: group === draft.root && !draft.entry.etag };
 }

@@ -10,7 +10,7 @@
  * target in `draft.subjects`.
  * - A value is filled if it is neither removed nor empty. */
 import { append, assign, member, parse, remove, stringify, stringOf } from "./json_tree.js";
-import { isDescribed, isFilled, isUnchanged, isWrapped, itemsOf, prefixes, toTerm } from "./values.js";
+import { isDescribed, isFilled, isUnchanged, isWrapped, itemsOf, prefixes, toTerm, valuesOf } from "./values.js";
 /** @import { Draft, Field, Group, Json, OutlineValue, Subject, Value } from "./types.js" */
 
 const PREFERRED_LABEL = "http://www.w3.org/2004/02/skos/core#prefLabel";
@@ -59,8 +59,9 @@ class Patch {
 
   /** @type {(group: Group) => object} */
   groupJson(group) {
-    const members = group.slots.map(({ field, values }) => {
-      const all = values
+    const members = group.slots.map((slot) => {
+      const { field } = slot;
+      const all = valuesOf(slot)
         .flatMap((it) => itemsOf(field, it))
         .filter(isFilled)
         .map((it) => this.valueJson(field, it));
@@ -164,8 +165,9 @@ class Patch {
     /* A node may occur in several places. New values go to the object that says most about it. */
     const places = [...(group.subject?.places ?? [])].sort((a, b) => b.values.length - a.values.length);
     const object = places.map((it) => this.at.get(it.at)).find((it) => it?.kind === "object");
-    for (const { field, values } of group.slots) {
-      for (const value of values.flatMap((it) => itemsOf(field, it))) {
+    for (const slot of group.slots) {
+      const { field } = slot;
+      for (const value of valuesOf(slot).flatMap((it) => itemsOf(field, it))) {
         const stored = value.before?.stored;
         const filled = isFilled(value);
         if (stored && filled && value.group) this.apply(value.group);

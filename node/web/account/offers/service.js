@@ -50,6 +50,8 @@ const labels = {
   expires: "field.valid_until",
   unitText: "offers.unit",
   priceSpecification: "offers.setup_fee",
+  minPrice: "offers.min_price",
+  valueAddedTaxIncluded: "offers.tax_included",
   issuedBy: "offers.auditor",
   legalName: "field.name",
   legalAddress: "jurisdiction.seat",

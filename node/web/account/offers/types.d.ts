@@ -47,8 +47,10 @@ export interface Subject { id?: string; types: string[]; values: OutlineValue[];
 export interface Value {
   input: Input; text: string; language: string; group?: Group; removed?: boolean;
   before?: { text: string; language: string; stored: OutlineValue };
+  term?: { text: string; datatype?: string }; /* the literal to write, if the node has read the text (typed.js) */
 }
-export interface Slot { field: Field; values: Value[] }
+export interface Slot { field: Field; values: Value[]; read?: Value[] /* replaces `values` in the document (typed.js) */ }
+export interface TypedRow { entry?: Entry; problems: { code: string; message: string; warning: boolean }[] }
 export interface Group { id: string; class?: string; builtIn: boolean; slots: Slot[]; subject?: Subject; fallbackId?: string }
 export interface Draft { entry: Entry; root: Group; subjects: Subject[]; renamed: Map<string, string>; loadForm: LoadForm }
 

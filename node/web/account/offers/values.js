@@ -7,7 +7,7 @@
 import { number } from "../../js/i18n.js";
 import { isIri, localName, prefixes, XSD } from "../../js/labels.js";
 import { countryIri } from "./places.js";
-/** @import { Field, Group, Value } from "./types.js" */
+/** @import { Field, Group, Slot, Value } from "./types.js" */
 
 export { isIri, localName, prefixes };
 
@@ -45,6 +45,7 @@ const DATE_TYPES = [
  * @returns {{ text: string, iri?: boolean, datatype?: string, language?: string, label?: string, error?: string }}
  */
 export function toTerm(field, value) {
+  if (value.term) return value.term;
   let text = value.text.trim();
   if (value.input === "word") return { text };
   const choice = value.input === "choice" ? field.choices?.find((it) => it.value === value.text) : undefined;
@@ -102,6 +103,12 @@ export function itemsOf(field, value) {
     .map((text) => ({ ...value, text }))
     .filter(isFilled);
 }
+
+/**
+ * The values that a slot gives the document: the node's reading of what was typed (typed.js), or else its own.
+ * @type {(slot: Slot) => Value[]}
+ */
+export const valuesOf = (slot) => slot.read ?? slot.values;
 
 /** @type {(value: Value) => boolean} */
 export const isUnchanged = ({ before, text, language }) => before?.text === text && before.language === language;

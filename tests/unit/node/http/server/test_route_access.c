@@ -83,6 +83,7 @@ static const struct expectation {
     {"GET /xfsc/session", OF_A},
     {"GET /v1/account/form", PUBLISHERS},
     {"GET /v1/account/forms", PUBLISHERS},
+    {"POST /v1/account/row", PUBLISHERS},
     {"GET /v1/account/template", PUBLISHERS},
     {"GET /v1/account/review", GOVERNORS},
     {"POST /v1/account/review/{hash}/decline", GOVERNORS},
