@@ -159,10 +159,33 @@ static struct fc_scheme_name combine(const struct parts *parts)
     return name;
 }
 
+/* Whether the text has a day, as in "31.12.2030" or "2030-12-31". That is no edition, and may be
+ * the day on which the certificate ended. */
+static bool has_day(struct fc_span text)
+{
+    size_t numbers = 0, digits = 0, digits_max = 0;
+    for (size_t at = 0; at <= text.len; at++) {
+        if (at < text.len && fc_ascii_digit(text.data[at])) {
+            digits++;
+            continue;
+        }
+        if (digits > 0 && digits <= NUMBER_DIGITS)
+            numbers++;
+        if (digits > digits_max && digits <= NUMBER_DIGITS)
+            digits_max = digits;
+        if (numbers == 3 && digits_max == NUMBER_DIGITS)
+            return true;
+        if (digits == 0 || at == text.len || !strchr("./-", text.data[at]))
+            numbers = digits_max = 0;
+        digits = 0;
+    }
+    return false;
+}
+
 struct fc_scheme_name fc_scheme_read(struct fc_span text)
 {
     struct fc_code_key key;
-    struct parts parts = {.is_inconsistent = fc_code_has_sign(text)};
+    struct parts parts = {.is_inconsistent = fc_code_has_sign(text) || has_day(text)};
     if (!fc_code_key_make(text, &key))
         return (struct fc_scheme_name){0};
     for (size_t pos = 0; pos < key.len;) {

@@ -267,12 +267,15 @@ static void add_deep_transfer(void *ctx, const struct fc_walk_step *step)
         add_party(ctx, step->object, FC_JURISDICTION_TRANSFER, CHAIN_HOPS_MAX);
 }
 
-/* Any law that is not a party's governs some document of the offer. */
+/* Any law that is not a party's governs some document of the offer. Its own policy is one, although
+ * the other countries there are harmless. */
 static void add_governing_law(void *ctx, const struct fc_walk_step *step)
 {
     const struct fc_desc_object *object = step->object;
-    if (step->context != FC_WALK_HARMLESS && object->property == FC_PROP_JURISDICTION &&
-        !object->is_placed)
+    const bool is_of_policy =
+        step->above && !step->above->above && step->above->object->property == FC_PROP_POLICY;
+    if ((step->context != FC_WALK_HARMLESS || is_of_policy) &&
+        object->property == FC_PROP_JURISDICTION && !object->is_placed)
         add_countries(ctx, step->holder, FC_PROPS(FC_PROP_JURISDICTION),
                       (struct fc_desc_jurisdiction){.role = FC_JURISDICTION_LAW});
 }

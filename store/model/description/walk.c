@@ -1,6 +1,7 @@
 #include "store/model/description/walk.h"
 
 #include "store/model/document/text.h"
+#include "store/util/ascii.h"
 
 /* The context that a property starts. Any other leaves it as it is. */
 static const uint8_t contexts[FC_PROP_COUNT] = {
@@ -19,6 +20,18 @@ static const uint8_t contexts[FC_PROP_COUNT] = {
     [FC_PROP_STATUS] = FC_WALK_HARMLESS,
 };
 
+/* TM Forum uses one property for dependencies and for offerings that are merely related. */
+static bool is_alternative(const struct fc_desc_node *link)
+{
+    static const char *const types[] = {
+        "substitution", "substitutes",  "substitute",  "migration", "exclusivity",
+        "excludes",     "incompatible", "alternative", "replaces",  "replacedBy",
+        "upgrade",      "downgrade",    "upSell",      "crossSell", NULL};
+    const char *type =
+        link ? fc_stmt_text(fc_stmt_values_named(link->source, "relationshipType")) : NULL;
+    return type && fc_ascii_is_one_of(fc_span_str(type), types);
+}
+
 bool fc_desc_is_harmless(const struct fc_desc_object *object)
 {
     /* These have no meaning of their own in the vocabularies. */
@@ -27,6 +40,8 @@ bool fc_desc_is_harmless(const struct fc_desc_object *object)
                                         "eligibleRegion",  "ineligibleRegion", NULL};
     if (object->property == FC_PROP_OTHER || object->property == FC_PROP_OWNER)
         return fc_is_one_of(object->name->local, names);
+    if (object->property == FC_PROP_DEPENDENCY)
+        return is_alternative(object->node);
     return contexts[object->property] == FC_WALK_HARMLESS;
 }
 

@@ -24,6 +24,8 @@ static const struct fc_vocabulary_row tm_forum_properties[] = {
     {FC_PROP_OWNER, "brand"},
     {FC_PROP_TERMS, "productOfferingTerm"},
     {FC_PROP_AUDIENCE, "marketSegment"},
+    {FC_PROP_DEPENDENCY,
+     "productOfferingRelationship productSpecificationRelationship bundledProductOffering"},
     {FC_PROP_OFFER, "productOfferingPrice"},
     {FC_PROP_PRICE, "price taxIncludedAmount dutyFreeAmount"},
     {FC_PROP_PRICE_COMPONENT, "bundledPopRelationship"},
@@ -38,7 +40,7 @@ static const struct fc_vocabulary_row tm_forum_properties[] = {
     {FC_PROP_START, "startDateTime"},
     {FC_PROP_END, "endDateTime"},
     {FC_PROP_IGNORED, "href @referredType @schemaLocation @baseType referredType "
-                      "valueType"},
+                      "valueType relationshipType bundledProductOfferingOption"},
     {0},
 };
 

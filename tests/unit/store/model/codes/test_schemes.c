@@ -42,6 +42,8 @@ static void a_name_gives_a_claim_and_never_a_wider_query(void **state)
         {"BSI C5:2020 Type 2 planned", "", false},
         {"ISO 27001 ✗", "", false},
         {"ISO 27001?", "", false},
+        {"ISO 27001 (31.12.2022)", "", false},
+        {"ISO 27001 2020-12-31", "", false},
         {"Harbour Seal", "", false},
         {"Type 2", "", false},
     };

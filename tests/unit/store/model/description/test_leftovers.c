@@ -111,6 +111,13 @@ static void dependencies_and_owners_count(void **state)
         {"'dependsOn':{'@id':'https://elsewhere.example/service'}", CURRENT, NULL},
         {"'aggregationOfResources':{" IN("DE") ",'ownedBy':{'name':'B'," SEAT("US") "}}",
          HOSTING "jurisdiction-only:DE,US " CURRENT, ""},
+        {"'productOfferingRelationship':{'id':'urn:y','relationshipType':'requires'}", CURRENT,
+         NULL},
+        {"'productOfferingRelationship':{'id':'urn:y','relationshipType':'substitution'}",
+         HOSTING LAW CURRENT, ""},
+        {"'bundledProductOffering':{'id':'urn:y'}", CURRENT, NULL},
+        {"'hasPolicy':{'governingLawCountries':'US'}", HOSTING "jurisdiction-only:DE,US " CURRENT,
+         ""},
         {"'x':{'y':{'governingLawCountries':'US'}}", HOSTING "jurisdiction-only:DE,US " CURRENT,
          ""},
         {0}});
