@@ -2,6 +2,7 @@
  * also within the name: "Acme Inc. (US) via Acme BV (NL)" is under the law of both. */
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
+#include "store/util/text/words.h"
 
 static void add_country(const struct fc_sheet_item *item, struct fc_sheet_node *node,
                         const char *text)
@@ -51,6 +52,19 @@ struct company {
     struct fc_sheet_countries countries;
 };
 
+/* Adds a country that a name abbreviates, as in "Acme USA via Acme BV (NL)". */
+static void add_abbreviations(struct fc_sheet_countries *countries, struct fc_span name)
+{
+    static const char *const abbreviations[] = {"US", "USA", "UK", NULL};
+    struct fc_word_reader reader = fc_word_reader(name);
+    struct fc_word word;
+    while (fc_word_next(&reader, &word)) {
+        const struct fc_span typed = fc_span(name.data + word.at, word.end - word.at);
+        if (fc_span_is_one_of(typed, abbreviations))
+            (void)fc_sheet_add_countries(countries, typed);
+    }
+}
+
 static struct company read_company(const char *item)
 {
     const struct fc_span text = fc_span_str(item);
@@ -71,6 +85,8 @@ static struct company read_company(const char *item)
         company.remainder = text;
     if (company.remainder.len == 0)
         company.remainder = further_name(parts.name);
+    if (company.remainder.len == 0)
+        add_abbreviations(&company.countries, parts.name);
     return company;
 }
 

@@ -22,6 +22,8 @@ LAW = {"Registered office": ["DE", "Berlin (DE)"], "Headquarters": ["Austria"],
        "Subcontractors": ["Racks Ltd (IE)"], "Data transfers": ["PL"], "Governing law": ["FR"]}
 # Each filter, with the columns that pass it together and some ways to fill them.
 PROMISES = {
+    # This one is first, because the rows of all the others pass it.
+    "lifecycle:current": {"Service status": ["active"]},
     "price:<300EUR/month": {"Price": ["250 €/month", "ab 9,99 € HT/mois", "12 EUR pro Monat"]},
     "price:<300CZK/month": {"Price": ["250"], "Currency": ["CZK"], "Price unit": ["month"],
                             "Set-up fee": ["100", "100 CZK einmalig"]},
@@ -31,7 +33,7 @@ PROMISES = {
     "hosting-only:EU": {"Data stored in": ["Spain", "Roubaix (France)", "Berlin, Germany"]},
     "jurisdiction-only:EU": LAW,
 }
-OTHERS = {"Service status": "active", "Valid from": "2026-01-31", "Valid until": "2098-01-31",
+OTHERS = {"Valid from": "2026-01-31", "Valid until": "2098-01-31",
           "Rules of use": "no resale", "Terms": "https://cloud.example/terms",
           "Exit documentation": "https://cloud.example/exit", "Means of export": "S3 API",
           "Export formats": "CSV", "Switching charges": "0 EUR", "Notice period": "30 days",
@@ -78,8 +80,8 @@ def changed_cells(row, heading, cells):
 def changed_headings(row, heading):
     word, sign, country = additions()
     headings = [f"{heading} ({word})", f"{heading} {sign}", f"{heading} ({country})"]
-    # Other words make the column unknown, and an unknown column does not void the price.
-    if heading != "Set-up fee":
+    # Other words make the column unknown, and an offer passes without these two.
+    if heading not in ("Set-up fee", "Service status"):
         headings.append(f"{heading} {draw.choice([word, country])}")
     return [{new if name == heading else name: cell for name, cell in row.items()}
             for new in headings]

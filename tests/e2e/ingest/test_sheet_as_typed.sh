@@ -81,7 +81,8 @@ sites() {
     done
     has site3 'addressLocality[^,]*"Frankfurt am Main"'
     for site in 'Wilmington (DE)' 'Gander (NL)' 'London (Deutschland)' 'Ashburn, Germany' \
-        'USA und Roubaix (France) ?' 'nicht in (France)' 'Schweiz (Deutschland)'; do
+        'USA und Roubaix (France) ?' 'nicht in (France)' 'Schweiz (Deutschland)' \
+        'Papeete (France)' 'Biel (BE)'; do
         doubts "site$((++number))" Speicherort "$site"
         warns 'is not a country'
         fails "site$number" hosting-only:EU
@@ -90,6 +91,8 @@ sites() {
     passes both hosting:US
     reads office Sitz 'Köln (DE)' Hauptsitz 'Wien, Österreich'
     passes office jurisdiction-only:EU
+    reads parent Sitz DE Hauptsitz DE 'Parent companies' 'Acme USA via Acme BV (NL)'
+    fails parent jurisdiction-only:EU
 }
 
 companies() {
