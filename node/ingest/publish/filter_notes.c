@@ -10,8 +10,9 @@ static void report_unread(const struct fc_reporter *reporter, const char *key,
                           const struct fc_desc_unread *unread)
 {
     static const char *const effects[] = {
-        [FC_UNREAD_HOSTING] = "counts against hosting-only; state each site's country",
-        [FC_UNREAD_JURISDICTION] = "counts against jurisdiction-only; state each party's country",
+        [FC_UNREAD_HOSTING] = "must be in the set of hosting-only; state each site's country",
+        [FC_UNREAD_JURISDICTION] =
+            "must be in the set of jurisdiction-only; state each party's country",
         [FC_UNREAD_CERTIFICATE] = "voids the certificate; give only its name, status and dates",
         [FC_UNREAD_PRICE] = "voids the price; use a status such as \"active\"",
         [FC_UNREAD_LIFECYCLE] = "makes its lifecycle unknown; use a status such as \"active\""};
@@ -20,7 +21,7 @@ static void report_unread(const struct fc_reporter *reporter, const char *key,
 }
 
 static void report_offer(const struct fc_reporter *reporter, const char *key,
-                         const struct fc_description *about)
+                         const struct fc_description *about, bool lists_all)
 {
     struct fc_buf filters = {0};
     /* The node adds the linked entries later, so only it can tell. */
@@ -34,7 +35,10 @@ static void report_offer(const struct fc_reporter *reporter, const char *key,
     for (uint32_t i = 0; i < about->not_understood.count; i++)
         report_unread(reporter, key, &about->not_understood.items[i]);
     fc_desc_buyer_filters(about, fc_clock_wall_ms(), &filters);
-    if (!filters.failed)
+    /* Every offer that states nothing passes this one. */
+    const bool is_trivial = fc_span_eq(fc_buf_span(&filters), fc_span_str("lifecycle:current")) &&
+                            about->not_understood.count == 0;
+    if (!filters.failed && (lists_all || !is_trivial))
         fc_report_note(reporter, "%s: passes %.*s", key, (int)filters.len,
                        (const char *)filters.data);
     fc_buf_finish(&filters);
@@ -51,7 +55,7 @@ void fc_filter_notes_add(struct fc_filter_notes *notes, const struct fc_reporter
     notes->unclear_offers += is_unclear;
     if (notes->lists_all || notes->offers <= FC_FILTER_NOTES_MAX ||
         (is_unclear && notes->unclear_offers <= FC_FILTER_NOTES_MAX))
-        report_offer(reporter, key, about);
+        report_offer(reporter, key, about, notes->lists_all);
     else
         notes->unlisted_offers++;
 }
