@@ -38,7 +38,7 @@ async function narrowing(size) {
 
   await open("/search?q=name:offer&price=paid");
   const price = await unfold(page, "price");
-  await price.getByLabel("Highest price").fill("8,5");
+  await price.getByLabel("Highest monthly cost").fill("8,5");
   await price.getByRole("button", { name: "Apply" }).click();
   await shows(page, ["subsidiary"]);
   await close();
@@ -61,7 +61,7 @@ async function comparing(size) {
   await sound(page, `cloud-comparison-${size}`);
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "As a table" }).click()]);
   const table = readFileSync(await download.path(), "utf8");
-  for (const text of ['"State","Active","Active","Retired"', "€9 per month", "parent company: United States (Cloud Inc.)", "Time until deletion: 30 days", "Stated by the provider"])
+  for (const text of ['"State","Active","Active","Retired"', "€9 per month", "Monthly cost", "parent company: United States (Cloud Inc.)", "Time until deletion: 30 days", "Stated by the provider"])
     ok(table.includes(text), `the download lacks ${text}: ${table}`);
   await close();
 }

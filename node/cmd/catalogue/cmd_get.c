@@ -100,7 +100,7 @@ static enum fc_err print_document(struct fc_files *files)
             puts("the document has no recognised metadata");
         return FC_OK;
     }
-    fc_show_summary(&document, stdout);
+    fc_show_summary(&document, files->now_ms, stdout);
     enum fc_err err = fc_fact_rows_of_entry(&document.about, &reader, false, &rows);
     fc_fact_rows_print(&rows, stdout);
     files->about = &document.about;

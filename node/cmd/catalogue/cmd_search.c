@@ -32,7 +32,7 @@ struct input {
     const char *declined[FC_QUERY_DECLINED_MAX];
     uint32_t declined_count;
     bool follow;
-    bool needs_checked; /* an older node would search for the query's filters as text */
+    enum fc_ask_level level_min; /* an older node would search for the query's filters as text */
     struct fc_query_fault note;
 };
 
@@ -113,7 +113,7 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     struct fc_query_hit *out = &shown->hit;
     struct fc_query_origin *others = shown->others;
     *out = (struct fc_query_hit){0};
-    uint32_t fields = fc_unpack_array(in, 22, 29);
+    uint32_t fields = fc_unpack_array(in, 22, 30);
     out->participant = fc_message_get_hash(in);
     out->key_hash = fc_message_get_hash(in);
     out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
@@ -159,19 +159,21 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
         out->card = fc_unpack_bin(in, FC_RESPONSE_CARD_BYTES_MAX);
     if (fields > 28)
         out->attestations = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
+    if (fields > 29)
+        out->monthly = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
     shown->check.now_ms = fc_clock_wall_ms();
 }
 
 /* The end of an answer, which says how complete it is. */
 struct progress {
     bool by_verdict, has_rules, has_offers, by_attestation;
-    uint64_t pending_verdicts, pending_offers;
+    uint64_t pending_verdicts, pending_offers, other_currencies;
     enum fc_issuers_state issuers;
 };
 
 static struct progress get_progress(struct fc_unpack *in, uint32_t fields)
 {
-    struct progress progress = {.by_verdict = fields == 13 || fields == 16, .has_offers = fields > 13};
+    struct progress progress = {.by_verdict = fields == 13 || fields >= 16, .has_offers = fields > 13};
     if (progress.by_verdict) {
         progress.has_rules = fc_unpack_uint(in, 1) == 1;
         progress.pending_verdicts = fc_unpack_uint(in, UINT64_MAX);
@@ -181,6 +183,8 @@ static struct progress get_progress(struct fc_unpack *in, uint32_t fields)
         progress.by_attestation = fc_unpack_uint(in, 1) == 1;
         progress.issuers = (enum fc_issuers_state)fc_unpack_uint(in, FC_ISSUERS_MALFORMED);
     }
+    if (fields == 15 || fields == 17)
+        progress.other_currencies = fc_unpack_uint(in, UINT64_MAX);
     return progress;
 }
 
@@ -366,6 +370,9 @@ static void print_offers_progress(const struct progress *progress)
     };
     if (progress->by_attestation && reasons[progress->issuers])
         printf("%s, so nothing is attested\n", reasons[progress->issuers]);
+    if (progress->other_currencies > 0)
+        printf("left out because their monthly cost is in another currency: %" PRIu64 "\n",
+               progress->other_currencies);
     if (progress->pending_offers > 0)
         printf("incomplete: the links and labels of about %" PRIu64 " %s are still being read\n",
                progress->pending_offers, progress->pending_offers == 1 ? "entry" : "entries");
@@ -462,7 +469,7 @@ static void print_also(const struct fc_query_also *also, uint32_t count)
 static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, const struct input *input, struct fc_unpack *in)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    uint32_t fields = fc_unpack_array(in, 8, 16);
+    uint32_t fields = fc_unpack_array(in, 8, 17);
     bool explained = fields > 8;
     uint64_t total = fc_unpack_uint(in, UINT64_MAX);
     bool at_most = fc_unpack_uint(in, 1) == 1;
@@ -529,7 +536,7 @@ static void facet_json(struct fc_json *json, struct fc_unpack *in)
 static enum fc_err answer_json(struct fc_json *json, const struct input *input,
                                struct fc_unpack *in)
 {
-    uint32_t fields = fc_unpack_array(in, 8, 16);
+    uint32_t fields = fc_unpack_array(in, 8, 17);
     bool explained = fields > 8;
     fc_json_object(json, NULL);
     fc_json_uint(json, "total", fc_unpack_uint(in, UINT64_MAX));
@@ -557,6 +564,7 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     fc_json_uint(json, "truncated_entries", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
     fc_json_uint(json, "loose_matches", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
     const struct progress progress = get_progress(in, fields);
+    fc_search_currencies_json(json, progress.other_currencies);
     if (progress.by_verdict)
         fc_search_pending_json(json, progress.has_rules, progress.pending_verdicts);
     if (progress.has_offers)
@@ -600,6 +608,14 @@ static bool has_newer_filter(const struct fc_query *query)
     return has;
 }
 
+static enum fc_ask_level level_needed(const struct fc_query *query)
+{
+    if (query->sort == FC_QUERY_MONTHLY_UP || query->sort == FC_QUERY_MONTHLY_DOWN ||
+        fc_query_has_field(query, FC_QUERY_MONTHLY) || fc_query_has_field(query, FC_QUERY_MIN_TERM))
+        return FC_ASK_COSTS;
+    return has_newer_filter(query) ? FC_ASK_CHECKED : FC_ASK_PLAIN;
+}
+
 /* What there is to tell of a question; it is read once more where it is answered. */
 static enum fc_err read_note(struct fc_cli *cli, struct input *input)
 {
@@ -612,7 +628,7 @@ static enum fc_err read_note(struct fc_cli *cli, struct input *input)
     } else if (input->note.text[0]) {
         fc_cli_note(cli, "%s", input->note.text);
     }
-    input->needs_checked = has_newer_filter(&query);
+    input->level_min = level_needed(&query);
     return err;
 }
 
@@ -630,7 +646,7 @@ static struct fc_span own_language(void)
 static void put_question(struct fc_buf *arguments, const struct input *input, struct fc_span query,
                          bool together, enum fc_ask_level level)
 {
-    const uint32_t known = level == FC_ASK_CHECKED ? FC_FACETS_ALL : (1u << RELEASED_FACETS) - 1;
+    const uint32_t known = level >= FC_ASK_CHECKED ? FC_FACETS_ALL : (1u << RELEASED_FACETS) - 1;
     fc_pack_array(arguments, 8 + (level > FC_ASK_PLAIN));
     fc_pack_str(arguments, query);
     fc_pack_uint(arguments, input->limit);
@@ -650,9 +666,9 @@ static enum fc_err ask(struct fc_client *client, const struct input *input, stru
                        bool together, struct fc_unpack *in)
 {
     enum fc_err err = FC_E_BOUND;
-    for (int level = FC_ASK_CHECKED; err == FC_E_BOUND && level >= FC_ASK_PLAIN; level--) {
+    for (int level = FC_ASK_COSTS; err == FC_E_BOUND && level >= FC_ASK_PLAIN; level--) {
         struct fc_buf arguments = {0};
-        if (level < FC_ASK_CHECKED && input->needs_checked)
+        if (level < (int)input->level_min)
             return FC_E_VERSION;
         put_question(&arguments, input, query, together, (enum fc_ask_level)level);
         err = fc_client_call(client, FC_VERB_ASK, &arguments, in);
@@ -695,7 +711,7 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
     if (err == FC_OK)
         err = keep_answer(&in, &answer);
     enum fc_exit status = FC_EXIT_OK;
-    if (err == FC_E_VERSION && input->needs_checked)
+    if (err == FC_E_VERSION && input->level_min > FC_ASK_PLAIN)
         status = refuse_older_node(cli);
     else
         status = err == FC_OK ? show(cli, client, input, &in) : fc_client_fail(cli, client, err, "search");
@@ -731,7 +747,7 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
     if (err != FC_OK)
         return err;
     err = keep_answer(&in, &answer);
-    fc_unpack_array(&in, 8, 16);
+    fc_unpack_array(&in, 8, 17);
     for (int i = 0; i < 4; i++)
         (void)fc_unpack_uint(&in, UINT64_MAX);
     uint32_t hits = fc_unpack_array(&in, 0, FC_QUERY_LIMIT_MAX);
@@ -746,10 +762,10 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
 
 static enum fc_exit follow(struct fc_cli *cli, const struct input *input)
 {
-    const struct input probe = {.needs_checked = true};
+    const struct input probe = {.level_min = input->level_min};
     struct fc_client *client = NULL;
     struct fc_unpack in;
-    if (input->needs_checked && fc_client_open(cli, &client) != FC_OK)
+    if (input->level_min > FC_ASK_PLAIN && fc_client_open(cli, &client) != FC_OK)
         return cli->status;
     const bool older = client && ask(client, &probe, fc_span_str(""), false, &in) == FC_E_VERSION;
     fc_client_close(client);
@@ -800,13 +816,13 @@ const struct fc_command fc_command_search = {
             "name, keyword, description, " FC_FACET_NAMES FC_FILTER_TABLE(
                 FC_FACET_NAME_COMMA) "valid-from, valid-until and key, as in license:open "
                                      "format:csv,json modified:>=2024 "
-                                     "place:Spain price:<10EUR/month hosting-only:EU "
+                                     "place:Spain monthly:<50EUR hosting-only:EU "
                                      "certified:iso-27001 attested:gaia-x-l2. country is the provider's; place "
                                      "is what the data covers. "
                                      "Put -- before the query if it begins with a minus. Results "
                                      "are sorted by relevance "
                                      "unless you add sort:modified, -modified, newest, oldest, "
-                                     "name, -name, price or -price. --follow "
+                                     "name, -name, monthly, -monthly, price or -price. --follow "
                                      "skips existing entries and prints those that arrive from now "
                                      "on, even across a "
                                      "restart of the node; with --json, one object per line.",

@@ -33,7 +33,7 @@ struct fc_files {
     /* The most files to list, or 0 for all. With a limit, the listing also stops after reading a
      * few parts, to bound the work. */
     size_t limit;
-    uint64_t now_ms; /* the time at which the JSON output evaluates certificates */
+    uint64_t now_ms; /* the time at which the JSON output evaluates certificates and prices */
     /* Adds members to the JSON of a file; may be NULL. `language` is the document's own. */
     enum fc_err (*extend_json)(const void *ctx, struct fc_json *json,
                                const struct fc_desc_distribution *file, const char *language);

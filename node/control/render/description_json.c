@@ -6,6 +6,7 @@
 #include "node/control/render/buyer_filters_json.h"
 #include "node/control/render/citation.h"
 #include "node/control/render/description.h"
+#include "node/control/render/price_json.h"
 #include "store/model/codes/schemes.h"
 
 struct writer {
@@ -197,40 +198,6 @@ static void put_exit_terms(const struct writer *writer, const struct fc_descript
     fc_json_end(writer->json);
 }
 
-static void put_charge(const struct writer *writer, const struct fc_desc_charge *charge)
-{
-    fc_json_object(writer->json, NULL);
-    put_text(writer, "name", charge->name);
-    put_text(writer, "type", fc_charge_type_name(charge->type));
-    put_text(writer, "amount", charge->amount);
-    if (charge->on_request)
-        fc_json_bool(writer->json, "on_request", true);
-    put_text(writer, "currency", charge->currency);
-    put_text(writer, "unit", charge->unit);
-    put_text(writer, "period", charge->period);
-    if (charge->periods > 1)
-        fc_json_uint(writer->json, "periods", charge->periods);
-    fc_json_end(writer->json);
-}
-
-static void put_plans(const struct writer *writer, struct fc_desc_plans plans)
-{
-    if (plans.count == 0)
-        return;
-    fc_json_array(writer->json, "prices");
-    for (uint32_t i = 0; i < plans.count; i++) {
-        fc_json_object(writer->json, NULL);
-        put_text(writer, "name", plans.items[i].name);
-        fc_json_bool(writer->json, "free", fc_desc_plan_is_free(&plans.items[i]));
-        fc_json_array(writer->json, "components");
-        for (uint32_t k = 0; k < plans.items[i].count; k++)
-            put_charge(writer, &plans.items[i].charges[k]);
-        fc_json_end(writer->json);
-        fc_json_end(writer->json);
-    }
-    fc_json_end(writer->json);
-}
-
 /* Writes the operands of `group` as an array. An operand is either a comparison or another group,
  * such as "and", which is written as a nested array.
  * NOLINTNEXTLINE(misc-no-recursion): the description bounds the depth */
@@ -347,7 +314,6 @@ static void put_identity(const struct writer *writer, const struct fc_descriptio
 
 static void put_terms(const struct writer *writer, const struct fc_description *about)
 {
-    const struct fc_desc_price *price = &about->price;
     put_values(writer, "licenses", about->licenses);
     put_values(writer, "access_rights", about->access_rights);
     put_values(writer, "rights", about->rights);
@@ -355,15 +321,7 @@ static void put_terms(const struct writer *writer, const struct fc_description *
     put_strings(writer, "conditions", about->conditions);
     put_policies(writer, about->policies);
     put_text(writer, "offer_id", about->offer_id);
-    if (price->amount || price->details) {
-        fc_json_object(writer->json, "price");
-        put_text(writer, "amount", price->amount);
-        put_text(writer, "currency", price->currency);
-        put_text(writer, "unit", price->unit);
-        put_text(writer, "details", price->details);
-        fc_json_end(writer->json);
-    }
-    put_plans(writer, about->plans);
+    fc_prices_json(writer->json, about, writer->files->now_ms);
     put_flag(writer, "free", about->free);
     put_flag(writer, "personal_data", about->personal_data);
     put_certificates(writer, about);

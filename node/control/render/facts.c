@@ -20,13 +20,15 @@ static const struct {
     [FC_FIELD_THEMES] = {"themes", FC_FACT_LIST},
 };
 
-void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, uint32_t count)
+void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, uint32_t count,
+                   uint64_t now_ms)
 {
     /* Each round writes one field, from the run of facts that belong to it. */
     for (uint32_t i = 0; i < count;) {
         int field = facts[i].field;
         enum fc_fact_form form = fields[field].form;
-        if (!fields[field].name) { /* for internal use */
+        /* A field without a name is for internal use. */
+        if (!fields[field].name || !fc_days_have(facts[i].days, fc_day_of(now_ms))) {
             i++;
             continue;
         }
@@ -36,7 +38,9 @@ void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, u
         else if (form == FC_FACT_SAID)
             fc_json_object(json, fields[field].name);
 
-        for (; i < count && facts[i].field == field; i++)
+        for (;
+             i < count && facts[i].field == field && fc_days_have(facts[i].days, fc_day_of(now_ms));
+             i++)
             if (form == FC_FACT_FLAG)
                 fc_json_bool(json, fields[field].name, strcmp(facts[i].text, "true") == 0);
             else if (form == FC_FACT_TEXT)
@@ -56,12 +60,14 @@ static bool is_in_rows(int field)
            field == FC_FACT_JURISDICTIONS || field == FC_FACT_EXIT;
 }
 
-void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, FILE *out)
+void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, uint64_t now_ms,
+                    FILE *out)
 {
     for (uint32_t i = 0; i < count; i++) {
-        bool first = i == 0 || facts[i - 1].field != facts[i].field;
+        const bool first = i == 0 || facts[i - 1].field != facts[i].field ||
+                           facts[i - 1].days.first != facts[i].days.first;
         if (fields[facts[i].field].name && fields[facts[i].field].form != FC_FACT_SAID &&
-            !is_in_rows(facts[i].field)) {
+            !is_in_rows(facts[i].field) && fc_days_have(facts[i].days, fc_day_of(now_ms))) {
             fprintf(out, "%-13s ", first ? fields[facts[i].field].name : "");
             fc_terminal_put_unwrapped(out, fc_span_str(facts[i].text));
             fputc('\n', out);

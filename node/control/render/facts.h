@@ -10,10 +10,12 @@
 #include "store/util/json/json.h"
 
 /* Writes members of an open JSON object: "price": "49", "labels": ["..."], "free": true, "names":
- * {"de": "..."}. Facts of the same field must be adjacent. */
-void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, uint32_t count);
+ * {"de": "..."}. Those of a field that hold at `now_ms` must be adjacent, and only they count. */
+void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, uint32_t count,
+                   uint64_t now_ms);
 
 /* Prints the facts as lines of text, except for names and descriptions. */
-void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, FILE *out);
+void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, uint64_t now_ms,
+                    FILE *out);
 
 #endif

@@ -273,7 +273,8 @@ static void words_json(struct fc_json *json, const char *key, char *const *words
     fc_json_end(json);
 }
 
-static void summary_json(struct fc_json *json, const char *key, const struct fc_document *document)
+static void summary_json(struct fc_json *json, const char *key, const struct fc_document *document,
+                         uint64_t now_ms)
 {
     fc_json_object(json, key);
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
@@ -289,7 +290,7 @@ static void summary_json(struct fc_json *json, const char *key, const struct fc_
         fc_json_text(json, "subject", document->subject);
     }
     fc_json_text(json, "signed_as", document->proof);
-    fc_facts_json(json, document->facts, document->fact_count);
+    fc_facts_json(json, document->facts, document->fact_count, now_ms);
     fc_json_end(json);
 }
 
@@ -300,7 +301,7 @@ void fc_show_document_json(struct fc_json *json, const char *key, const struct f
         fc_json_null(json, key);
         return;
     }
-    summary_json(json, key, &document);
+    summary_json(json, key, &document, files->now_ms);
     fc_document_finish(&document);
 }
 
@@ -320,7 +321,7 @@ enum fc_err fc_show_description_json(struct fc_json *json, const struct fc_docum
         return FC_OK;
     }
     files.about = &document->about;
-    summary_json(json, "about", document);
+    summary_json(json, "about", document, files.now_ms);
     return fc_description_json(json, "description", &files);
 }
 
@@ -333,7 +334,7 @@ static void print_words(FILE *out, const char *name, char *const *words, uint32_
     }
 }
 
-void fc_show_summary(const struct fc_document *document, FILE *out)
+void fc_show_summary(const struct fc_document *document, uint64_t now_ms, FILE *out)
 {
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
         const char *value = value_of(document, &fields[i]);
@@ -348,7 +349,7 @@ void fc_show_summary(const struct fc_document *document, FILE *out)
     print_words(out, "keywords", document->keywords, document->keyword_count);
     print_words(out, "themes", document->themes, document->theme_count);
     print_words(out, "subjects", document->subjects, document->subject_count);
-    fc_facts_print(document->facts, document->fact_count, out);
+    fc_facts_print(document->facts, document->fact_count, now_ms, out);
 }
 
 void fc_show_document_line(const struct fc_files *files, FILE *out)

@@ -72,7 +72,7 @@ FC_MUST_USE enum fc_err fc_show_description_json(struct fc_json *json,
                                                  const struct fc_document *document,
                                                  struct fc_files files);
 /* The summary in lines. */
-void fc_show_summary(const struct fc_document *document, FILE *out);
+void fc_show_summary(const struct fc_document *document, uint64_t now_ms, FILE *out);
 /* In one line: kind, name, provider, country. */
 void fc_show_document_line(const struct fc_files *files, FILE *out);
 

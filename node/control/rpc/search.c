@@ -34,9 +34,10 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
                     const struct fc_hit_check *standing, enum fc_ask_level level)
 {
     bool explained = level >= FC_ASK_EXPLAINED, checked = level >= FC_ASK_CHECKED;
+    bool costs = level >= FC_ASK_COSTS;
     bool opened = checked || (explained && hit->view > 0);
     bool judged = opened || (explained && hit->verdict != FC_VERDICT_NONE);
-    fc_pack_array(out, standing ? 22 + explained + judged + opened + 4 * checked : 18);
+    fc_pack_array(out, standing ? 22 + explained + judged + opened + 4 * checked + costs : 18);
     fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
     fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
     fc_pack_str(out, hit->key);
@@ -82,6 +83,8 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
         put_card(out, hit->card);
         fc_pack_bin(out, hit->attestations);
     }
+    if (costs)
+        fc_pack_str(out, hit->monthly);
 }
 
 static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
@@ -104,8 +107,8 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
 {
     bool explained = level >= FC_ASK_EXPLAINED;
     bool by_verdict = explained && result->by_verdict;
-    bool checked = level >= FC_ASK_CHECKED;
-    fc_pack_array(out, standings ? 8 + 3 * explained + 2 * by_verdict + 3 * checked : 7);
+    bool checked = level >= FC_ASK_CHECKED, costs = level >= FC_ASK_COSTS;
+    fc_pack_array(out, standings ? 8 + 3 * explained + 2 * by_verdict + 3 * checked + costs : 7);
     fc_pack_uint(out, result->total);
     fc_pack_uint(out, result->at_most);
     fc_pack_uint(out, result->entries);
@@ -140,6 +143,8 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
         fc_pack_uint(out, result->by_attestation);
         fc_pack_uint(out, result->issuers);
     }
+    if (costs)
+        fc_pack_uint(out, result->other_currencies);
 }
 
 /* A running node makes it by itself. */
@@ -238,7 +243,7 @@ enum fc_err fc_service_ask(struct fc_call *call)
     enum fc_err err = call->in.err;
     for (uint32_t i = 0; i < declined && err == FC_OK; i++)
         err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
-    uint64_t level = call->arguments > 8 ? fc_unpack_uint(&call->in, FC_ASK_CHECKED) : 0;
+    uint64_t level = call->arguments > 8 ? fc_unpack_uint(&call->in, FC_ASK_COSTS) : 0;
     if (err == FC_OK)
         err = parse(call, &query, text);
     if (err != FC_OK)

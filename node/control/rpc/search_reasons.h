@@ -14,6 +14,9 @@ enum fc_ask_level {
      * this level, the client also knows that it supports prices with units, and the facets numbered
      * 19 and higher in fc_facets. */
     FC_ASK_CHECKED,
+    /* Also each hit's monthly cost, and the number of offers in other currencies. The node knows
+     * the filters `monthly` and `min-term`, and that order. */
+    FC_ASK_COSTS,
 };
 
 void fc_reasons_pack(struct fc_buf *out, const struct fc_query_reason *reasons, uint32_t count);

@@ -4,7 +4,7 @@
  * the item, as in its heading, is a remainder too. Any remainder may deny the rest, so the item is
  * then published as text, which passes no filter that promises something, and a warning says so. */
 #include "node/formats/sheet/service.h"
-#include "store/model/description/offer_terms.h"
+#include "store/model/price/unit.h"
 #include "store/util/append.h"
 #include "store/util/text.h"
 

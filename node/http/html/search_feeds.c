@@ -290,6 +290,7 @@ static bool run_query(struct feed *feed)
 
     query.sort = FC_QUERY_NEWEST; /* overrides any sort in the query text */
     query.limit = (uint32_t)feed->limit;
+    query.now_ms = fc_http_now_ms(call);
     (void)fc_http_query(call, "cursor", &query.cursor);
     enum fc_err err = fc_query_run(feed->replica, &query, &feed->result);
     if (err == FC_E_STALE || err == FC_E_FORMAT) {

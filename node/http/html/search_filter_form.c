@@ -111,6 +111,21 @@ static void put_checkboxes(struct fc_html_page *page, const struct fc_query_face
     fc_markup(&page->main, NULL, "</ul>");
 }
 
+static void put_cost_fields(struct fc_html_page *page)
+{
+    /* A link may bring another range of terms, which the box then keeps. */
+    const struct fc_span term = query_value(page, "min-term");
+    fc_markup(&page->main, page->words,
+              "<div class=\"typed\"><label>{filter.monthly_max} <input class=\"field\" "
+              "name=\"monthly_max\" value=\"%.*s\" aria-describedby=\"price-note\"></label>"
+              "<label><input type=\"checkbox\" name=\"min-term\" value=\"%.*s\"%s> "
+              "{filter.no_term}</label><p id=\"price-note\" class=\"small muted\">"
+              "{filter.monthly_hint} {filter.monthly_note}</p></div>",
+              FC_SPAN_ARGS(query_value(page, "monthly_max")),
+              FC_SPAN_ARGS(term.len > 0 ? term : fc_span_str("<=1")),
+              term.len > 0 ? " checked" : "");
+}
+
 /* Appends a facet's checkboxes. A facet without values is left out, except for the place, which
  * also has a text field. */
 static void put_facet(struct fc_html_page *page, const struct fc_query_result *result,
@@ -121,7 +136,10 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
     for (uint32_t i = 0; result && i < result->facet_count; i++)
         counts = result->facets[i].facet == facet ? result->facets[i] : counts;
     bool has_values = counts.value_count > 0 || query_value(page, fc_facet_name(facet)).len > 0;
-    if (!has_values && facet != FC_FACET_PLACE)
+    const bool has_cost_filter =
+        facet == FC_FACET_PRICE &&
+        (query_value(page, "monthly_max").len > 0 || query_value(page, "min-term").len > 0);
+    if (!has_values && !has_cost_filter && facet != FC_FACET_PLACE)
         return;
 
     snprintf(key, sizeof key, "facet.name.%s", fc_facet_name(facet));
@@ -132,14 +150,8 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
     if (has_values)
         put_checkboxes(page, &counts);
 
-    if (facet == FC_FACET_PRICE) {
-        fc_markup(&page->main, page->words,
-                  "<div class=\"typed\"><label>{filter.price_max} <input class=\"field\" "
-                  "name=\"price_max\" value=\"%.*s\" "
-                  "aria-describedby=\"price-note\"></label><p id=\"price-note\" class=\"small "
-                  "muted\">{filter.price_hint} {filter.price_note}</p></div>",
-                  FC_SPAN_ARGS(query_value(page, "price_max")));
-    }
+    if (facet == FC_FACET_PRICE)
+        put_cost_fields(page);
     if (facet == FC_FACET_PLACE) {
         fc_markup(&page->main, page->words,
                   "<div class=\"typed\"><input class=\"field\" name=\"place_name\" value=\"%.*s\" "
@@ -186,11 +198,14 @@ static void put_sort(struct fc_html_page *page)
     /* Each pair is a value of the "sort" parameter and the message key of its label. */
     static const char *const sorts[][2] = {{"", "sort.best"},         {"modified", "sort.modified"},
                                            {"newest", "sort.newest"}, {"oldest", "sort.oldest"},
-                                           {"name", "sort.name"},     {"price", "sort.price"}};
+                                           {"name", "sort.name"},     {"monthly", "sort.monthly"},
+                                           {"price", "sort.price"}};
     fc_markup(&page->main, page->words,
               "<fieldset><legend>{search.sort}</legend><div class=\"typed\">"
               "<select class=\"field\" name=\"sort\" aria-label=\"{search.sort}\">");
     for (size_t i = 0; i < sizeof sorts / sizeof sorts[0]; i++) {
+        if (strcmp(sorts[i][0], "price") == 0 && !is_sorted_by(page, "price"))
+            continue; /* only links ask for this order */
         fc_markup(&page->main, NULL, "<option value=\"%s\"%s>%s</option>", sorts[i][0],
                   is_sorted_by(page, sorts[i][0]) ? " selected" : "",
                   fc_word(page->words, sorts[i][1]));
@@ -208,7 +223,7 @@ static bool put_hidden_fields(struct fc_html_page *page)
     static const char with_field[] =
         " open license format place place_name modified_from modified_to "
         "time_from time_to conforms restricted category certified "
-        "hosting-only jurisdiction-only exit lifecycle price price_max "
+        "hosting-only jurisdiction-only exit lifecycle price monthly_max min-term "
         "attested provider-attested ";
     bool has_filter = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {

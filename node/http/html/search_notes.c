@@ -69,6 +69,12 @@ void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *r
                   "<p class=\"small muted\">{search.loose} (%s): <code>match:all</code></p>\n",
                   count);
     }
+    if (result->other_currencies > 0) {
+        char count[24];
+        (void)snprintf(count, sizeof count, "%" PRIu64, result->other_currencies);
+        fc_markup(&page->main, page->words,
+                  "<p class=\"small muted\">{search.other_currencies} %s</p>\n", count);
+    }
     /* Truncated entries have more words than the index holds. */
     if (result->truncated > 0 && placeholder) {
         char count[24];

@@ -135,7 +135,7 @@ static const struct fc_mcp_field entry_fields[] = {
     {"conforms", FC_MCP_ID, .description = "Whether it follows the federation's rules."},
     {"description", FC_MCP_OBJECT,
      .description = "What the document states: title, descriptions, keywords, publisher, contacts, "
-                    "licenses, price, places, periods, endpoints, citation and more."},
+                    "licenses, prices, places, periods, endpoints, citation and more."},
     {"signature", FC_MCP_OBJECT,
      .description = "The check of a credential's own signature. Every entry is also signed by its "
                     "participant: see get_proof."},

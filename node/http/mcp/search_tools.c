@@ -34,10 +34,13 @@ enum { MCP_HITS_MAX = 50 };
     {.name = (field),                                                                              \
      .description = "Filter by " meaning ": `2024`, `2024-06-30`, `2020..2024` or `>=2024-06`.",   \
      .parameter = (field)},
+#define RANGE(id, field, alias, meaning)                                                           \
+    {.name = (field), .description = "Filter by " meaning ".", .parameter = (field)},
 #define BARE_RANGE(id, field, ...) {.name = (field), .parameter = (field)},
 
-static const char *const orders[] = {"best", "modified", "-modified", "newest", "oldest",
-                                     "name", "-name",    "price",     "-price", NULL};
+static const char *const orders[] = {"best",   "modified", "-modified", "newest",
+                                     "oldest", "name",     "-name",     "price",
+                                     "-price", "monthly",  "-monthly",  NULL};
 static const char *const facets[] = {FC_FACET_TABLE(FC_FACET_NAME) NULL};
 
 static const struct fc_mcp_argument search_arguments[] = {
@@ -51,6 +54,7 @@ static const struct fc_mcp_argument search_arguments[] = {
     /* clang-format off */
     FC_FACET_TABLE(FILTER)
     FC_FILTER_DATE_TABLE(DATE)
+    FC_FILTER_COST_TABLE(RANGE)
     /* clang-format on */
     {.name = "bbox",
      .description = "Filter by area: `west,south,east,north` in degrees.",
@@ -61,8 +65,8 @@ static const struct fc_mcp_argument search_arguments[] = {
      .parameter = "exact"},
     {.name = "sort",
      .description = "`best` (default): by relevance. `modified`: the data's latest change first. "
-                    "`newest`: the latest arrival at this node first. `price`: the cheapest first, "
-                    "within a unit and currency. `-` reverses.",
+                    "`newest`: the latest arrival at this node first. `monthly`: the lowest "
+                    "monthly cost first. `price`: by listed price, within a unit. `-` reverses.",
      .parameter = "sort",
      .choices = orders},
     {.name = "lang",
@@ -95,6 +99,9 @@ static const struct fc_mcp_field hit_fields[] = {
     {"price", FC_MCP_TEXT, .source = "facts.price"},
     {"currency", FC_MCP_TEXT, .source = "facts.currency"},
     {"price_unit", FC_MCP_TEXT, .source = "facts.price_unit"},
+    {"monthly", FC_MCP_OBJECT,
+     .description = "What a month of continuous use costs. Compare this, not `price`, and tell the "
+                    "user what it assumes and excludes."},
     {"status", FC_MCP_ID, .description = "active, deprecated, ended or revoked."},
     {.name = "valid_until", .type = FC_MCP_ID},
     {"credential_status", FC_MCP_ID, .description = "What its issuer's status list says."},
@@ -112,6 +119,8 @@ static const struct fc_mcp_field suggestion_fields[] = {{.name = "field", .type 
 static const struct fc_mcp_field count_fields[] = {
     {"total", FC_MCP_NUMBER, .description = "The number of entries that match in full."},
     {"at_most", FC_MCP_FLAG, .description = "`total` is an upper bound."},
+    {"other_currencies", FC_MCP_NUMBER,
+     .description = "Offers that `monthly` left out for their currency."},
     {"as_of", FC_MCP_ID, .description = "When the least current of the hits' feeds was signed."},
     {"note", FC_MCP_TEXT, .description = "A likely mistake in the query."},
     {0}};

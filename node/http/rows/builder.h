@@ -69,12 +69,15 @@ const char *fc_row_card_text(struct fc_row_builder *builder, const char *text, u
 void fc_row_add_card(struct fc_row_builder *builder, const char *text, uint32_t more_count);
 
 /* Each of the remaining functions adds the items of one row. These are in offer_rows.c. */
-void fc_row_price(struct fc_row_builder *builder);
 void fc_row_hosting(struct fc_row_builder *builder);
 void fc_row_jurisdictions(struct fc_row_builder *builder);
 void fc_row_not_understood(struct fc_row_builder *builder);
 void fc_row_exit_terms(struct fc_row_builder *builder);
 void fc_row_categories(struct fc_row_builder *builder);
+
+/* price_rows.c */
+void fc_row_price(struct fc_row_builder *builder);
+void fc_row_monthly(struct fc_row_builder *builder);
 
 /* certificate_rows.c */
 void fc_row_certificates(struct fc_row_builder *builder);

@@ -378,6 +378,7 @@ struct definition {
 static const struct definition definitions[] = {
     {"lifecycle", FC_ROW_LINES, fill_lifecycle, .not_compared = true, .command_label = "lifecycle"},
     {"price", FC_ROW_LINES, fc_row_price, .on_card = true, .command_label = "plans"},
+    {"monthly", FC_ROW_LINES, fc_row_monthly, .on_card = true, .command_label = "monthly"},
     {"labels", FC_ROW_LINES, fc_row_certificates, .on_card = true, .command_label = "certificates"},
     {"provider_attested", FC_ROW_LINES, fc_row_provider_attestations, .on_card = true,
      .command_label = "of provider"},
@@ -439,9 +440,9 @@ enum { DEFINITION_COUNT = sizeof definitions / sizeof definitions[0] };
  * needs. */
 static const char *const *key_fact_names(const struct fc_description *description)
 {
-    static const char *const service[] = {"lifecycle",    "price",          "locations",
-                                          "jurisdiction", "labels",         "provider_attested",
-                                          "not_counted",  "not_understood", NULL};
+    static const char *const service[] = {
+        "lifecycle",         "price",       "monthly",        "locations", "jurisdiction", "labels",
+        "provider_attested", "not_counted", "not_understood", NULL};
     static const char *const licensed[] = {"lifecycle", "license",   "access_rights", "modified",
                                            "published", "frequency", "period",        "coverage",
                                            "price",     NULL};

@@ -117,6 +117,7 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
                              .read = fc_files_read_stored,
                              .ctx = &feed,
                              .limit = request->limit,
+                             .now_ms = reader->now_ms,
                              .at = request->after};
     if (request->with_rows)
         fc_files_with_rows(&files, reader);

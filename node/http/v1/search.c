@@ -197,6 +197,7 @@ static void reply_result(struct fc_http_call *call, const struct fc_readable *re
     fc_search_filters_json(json, result->filters, result->filter_count);
     fc_json_uint(json, "truncated_entries", result->truncated);
     fc_json_uint(json, "loose_matches", result->loose);
+    fc_search_currencies_json(json, result->other_currencies);
     if (result->by_verdict)
         fc_search_pending_json(json, result->has_rules, result->pending_verdicts);
     fc_search_offers_json(json, result->pending_offers, result->by_attestation, result->issuers);

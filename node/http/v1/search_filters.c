@@ -142,34 +142,57 @@ static bool read_dates(struct reader *reader, enum fc_query_field field)
     return check_added(reader, err, name);
 }
 
-/* "price_max=10 EUR/month" is for forms. It means "price=<=10EUR/month", and applies in addition to
- * any other price filter. Without a unit it is per month, so that an hourly price does not pass. */
-static bool read_price_max(struct reader *reader)
+/* A highest amount, as a form sends it. "monthly_max=49,99 EUR" means "monthly=<=49.99EUR", and
+ * applies in addition to any other such filter. */
+struct maximum {
+    const char *name;
+    enum fc_query_field field;
+    const char *default_unit, *advice;
+};
+
+static bool read_maximum(struct reader *reader, const struct maximum *maximum)
 {
     char text[80];
-    struct fc_span given;
-    struct fc_price_range range;
-    if (!fc_http_query(reader->call, "price_max", &given) ||
+    struct fc_span given, known;
+    if (!fc_http_query(reader->call, maximum->name, &given) ||
         (given.len == 0 && reader->filters->from_form))
         return true;
 
     const int len =
         snprintf(text, sizeof text, "<=%.*s%s", (int)given.len, (const char *)given.data,
-                 memchr(given.data, '/', given.len) ? "" : "/month");
+                 memchr(given.data, '/', given.len) ? "" : maximum->default_unit);
     char *comma = strchr(text, ',');
     /* Turn a decimal comma into a point. A comma before exactly three digits may separate
      * thousands, so it is left alone, unless the amount starts with "0,". */
     if (comma && (strspn(comma + 1, "0123456789") != 3 || strncmp(text, "<=0,", 4) == 0))
         *comma = '.';
-    if (len < 0 || (size_t)len >= sizeof text || !fc_range_price_read(fc_span_str(text), &range))
-        return refuse(reader, "price_max",
-                      "an amount such as 10 EUR/month (or /hour, /year, /GB-month)", given);
+    if (len < 0 || (size_t)len >= sizeof text ||
+        !fc_query_value(maximum->field, fc_span_str(text), &known))
+        return refuse(reader, maximum->name, maximum->advice, given);
 
-    fc_search_query_string_add(reader->filters->address, "price_max", given);
+    fc_search_query_string_add(reader->filters->address, maximum->name, given);
     enum fc_err err = fc_query_clause(reader->query, false);
     if (err == FC_OK)
-        err = fc_query_term(reader->query, FC_QUERY_PRICE, FC_QUERY_EQUAL, fc_span_str(text));
-    return check_added(reader, err, "price_max");
+        err = fc_query_term(reader->query, maximum->field, FC_QUERY_EQUAL, known);
+    return check_added(reader, err, maximum->name);
+}
+
+static bool read_range(struct reader *reader, enum fc_query_field field)
+{
+    reader->has_clause = false;
+    return read_values(reader, fc_query_field_name(field), field, false);
+}
+
+static bool read_costs(struct reader *reader)
+{
+    /* A price without a unit is per month, so that an hourly one does not pass. */
+    static const struct maximum price = {
+        "price_max", FC_QUERY_PRICE, "/month",
+        "an amount such as 10 EUR/month (or /hour, /year, /GB-month)"};
+    static const struct maximum monthly = {"monthly_max", FC_QUERY_MONTHLY, "",
+                                           "an amount such as 50 or 49.99 CHF"};
+    return read_maximum(reader, &price) && read_maximum(reader, &monthly) &&
+           read_range(reader, FC_QUERY_MONTHLY) && read_range(reader, FC_QUERY_MIN_TERM);
 }
 
 bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *query,
@@ -190,8 +213,7 @@ bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *qu
     if (!read_values(&reader, "place_name", FC_QUERY_PLACE, false))
         return false;
 
-    reader.has_clause = false;
-    return read_price_max(&reader) && read_values(&reader, "bbox", FC_QUERY_BBOX, false) &&
+    return read_costs(&reader) && read_range(&reader, FC_QUERY_BBOX) &&
            read_dates(&reader, FC_QUERY_MODIFIED) && read_dates(&reader, FC_QUERY_ISSUED) &&
            read_dates(&reader, FC_QUERY_TIME);
 }

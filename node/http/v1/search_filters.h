@@ -12,7 +12,8 @@
 /* The names of all filter parameters, for an array initialiser. It ends with a comma. */
 #define FC_SEARCH_FILTER_NAMES                                                                     \
     FC_FACET_TABLE(FC_FACET_NAME)                                                                  \
-    FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES) "bbox", "licence", "place_name", "price_max",
+    FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES)                                                     \
+    FC_FILTER_COST_TABLE(FC_FACET_NAME) "bbox", "licence", "place_name", "price_max", "monthly_max",
 
 /* The options and results of fc_search_filters_read. */
 struct fc_search_filters {

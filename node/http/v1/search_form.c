@@ -75,6 +75,12 @@ void fc_search_pending_json(struct fc_json *json, bool has_rules, uint64_t pendi
         fc_json_null(json, "pending_verdicts");
 }
 
+void fc_search_currencies_json(struct fc_json *json, uint64_t count)
+{
+    if (count > 0)
+        fc_json_uint(json, "other_currencies", count);
+}
+
 void fc_search_offers_json(struct fc_json *json, uint64_t pending, bool by_attestation,
                            enum fc_issuers_state issuers)
 {

@@ -167,14 +167,15 @@ static void put_validity_and_card(struct fc_buf *out, const struct fc_query_hit 
 
 /* Writes which entry describes the provider, and the hit's key facts. Only results over HTTP have
  * these members. */
-static void write_provider_and_facts(struct fc_json *json, const struct fc_query_hit *hit)
+static void write_provider_and_facts(struct fc_json *json, const struct fc_query_hit *hit,
+                                     uint64_t now_ms)
 {
     if (!fc_hash_is_zero(&hit->provider_participant))
         fc_json_hash(json, "provider_participant", &hit->provider_participant);
     if (!fc_hash_is_zero(&hit->provider_key_hash))
         fc_json_hash(json, "provider_key_hash", &hit->provider_key_hash);
     fc_json_object(json, "facts");
-    fc_facts_json(json, hit->facts, hit->fact_count);
+    fc_facts_json(json, hit->facts, hit->fact_count, now_ms);
     fc_json_end(json);
 }
 
@@ -214,9 +215,11 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     if (hit->other_count > 0)
         write_duplicates(json, hit);
     put_validity_and_card(out, hit, check);
+    if (hit->monthly.len > 0)
+        fc_json_made(json, "monthly", hit->monthly);
     if (hit->attestations.len > 0)
         fc_attestations_packed_json(json, hit->attestations, check->now_ms);
     fc_warnings_json(json, check->warnings);
     if (root)
-        write_provider_and_facts(json, hit);
+        write_provider_and_facts(json, hit, check->now_ms);
 }

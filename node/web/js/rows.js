@@ -15,6 +15,7 @@ const FOLD_LENGTH = 240;
 /** These rows decide a purchase, so they are never folded. */
 const NEVER_FOLDED = [
   "price",
+  "monthly",
   "labels",
   "provider_attested",
   "not_counted",

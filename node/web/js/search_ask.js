@@ -3,7 +3,7 @@ import { get, WITH_ROWS } from "./api.js";
 import { facets as names } from "./facets.js";
 import { rangeNames } from "./search_ranges.js";
 
-export const sorts = ["best", "modified", "newest", "oldest", "name", "price"];
+export const sorts = ["best", "modified", "newest", "oldest", "name", "monthly", "price"];
 const PAGE = 20, FIRST = 100; /* hits; of the first screen, to choose from */
 
 /* The form of the server-rendered page also sends its empty fields. */

@@ -3,7 +3,7 @@ import { h, icon } from "./dom.js";
 import { licenseWord } from "./facts_text.js";
 import { country, known, number, t, tongue } from "./i18n.js";
 import { clearName } from "./same_party.js";
-import { dateForm, placeForm, priceForm, rangeChip, rangeNames } from "./search_ranges.js";
+import { dateForm, placeForm, priceForm, priceNames, rangeChip, rangeNames } from "./search_ranges.js";
 
 const SHOWN = 5;
 /* The order on the page. A facet that is not named here comes last. */
@@ -116,7 +116,7 @@ export const typedFilters = (apply) => ({ place: placeForm(apply), price: priceF
 
 const rankOf = (facet) => (ORDER.indexOf(facet) + 1) || ORDER.length + 1;
 /* The group that a URL parameter belongs to. */
-const groupOf = (name) => !rangeNames.includes(name) ? name : ["place_name", "bbox"].includes(name) ? "place" : name === "price_max" ? "price" : "date";
+const groupOf = (name) => !rangeNames.includes(name) ? name : ["place_name", "bbox"].includes(name) ? "place" : priceNames.includes(name) ? "price" : "date";
 const closed = new Set(); /* groups with a choice that the reader has closed all the same */
 
 function folding(facet, fieldset) {
@@ -137,7 +137,7 @@ export function facetList({ facets, total }, chosen, toggle, typed) {
     groups.get(facet).append(typed[facet](chosen));
   };
   if (chosen.has("place_name") || (total > 1 && facets.place?.values.length > 0)) add("place", titleOf("place"));
-  if (chosen.has("price_max") || (total > 1 && facets.price?.values.some((it) => it.value === "paid"))) add("price", titleOf("price"));
+  if (used.includes("price") || (total > 1 && facets.price?.values.some((it) => it.value === "paid"))) add("price", titleOf("price"));
   if (used.includes("date") || (total > 1 && facets.kind?.values.some((it) => it.value.startsWith("data")))) add("date", t("filter.date"));
   for (const facet of used) if (!closed.has(facet)) expanded.add(facet);
   if (focus) queueMicrotask(() => document.querySelector(`[data-id="${CSS.escape(focus)}"]`)?.focus());

@@ -1,4 +1,4 @@
-/* Filters that are typed rather than ticked: a place's name, a highest price and a range of dates. Their forms
+/* Filters that are typed rather than ticked: a place's name, a highest monthly cost and a range of dates. Their forms
  * outlive the results, so that a new result does not erase what is being typed.
  *
  * placeForm(), priceForm() and dateForm() each build their form once and return a function. That function fills the
@@ -14,22 +14,17 @@ const dateLabels = { modified: "field.modified", issued: "field.published", time
 
 const DATE_PATTERN = String.raw`\s*\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?\s*`;
 
-/**
- * The units that prices can be compared in, with their messages.
- * @type {Record<string, string | undefined>}
- */
-const priceUnits = {
-  month: "price.per.month",
-  hour: "price.per.hour",
-  year: "price.per.year",
-  "GB-month": "price.per.gigabyte_month",
-};
+/** The URL parameters of filters by cost. The form sets only the first two; links may have the others. */
+export const priceNames = ["monthly_max", "min-term", "monthly", "price_max"];
+
+/** The value of "min-term" that leaves out any commitment. */
+const NO_TERM = "<=1";
 
 /** The URL parameters of filters that are not facets. */
 export const rangeNames = [
   "place_name",
   "bbox",
-  "price_max",
+  ...priceNames,
   ...Object.keys(dateLabels).flatMap((name) => [name, `${name}_from`, `${name}_to`]),
 ];
 
@@ -40,11 +35,11 @@ export const rangeNames = [
  * @returns {[string, string]}
  */
 export function rangeChip(name, value) {
-  if (name === "price_max") {
-    const [price, unit = "month"] = value.split("/");
-    const key = priceUnits[unit];
-    return [t("facet.name.price"), `≤ ${key ? t(key, { price }) : value}`];
-  }
+  if (name === "price_max") return [t("facet.name.price"), `≤ ${value}`];
+  if (name === "monthly") return [t("field.monthly"), `${t("field.monthly")} ${value}`];
+  if (name === "monthly_max") return [t("field.monthly"), `≤ ${t("price.per.month", { price: value })}`];
+  if (name === "min-term")
+    return [t("facet.name.price"), value === NO_TERM ? t("filter.no_term") : t("price.min_term", { duration: value })];
   const [field, end] = name.split("_");
   if (!(field in dateLabels)) return [t(name === "bbox" ? "field.bbox" : "facet.name.place"), value];
   let text = value;
@@ -99,47 +94,38 @@ const currencies = ["EUR", "CHF", "CZK", "DKK", "GBP", "HUF", "NOK", "PLN", "RON
 export function priceForm(apply) {
   const amount = field("price-max", { inputmode: "decimal", pattern: String.raw`\s*\d+([.,]\d+)?\s*` });
 
-  /** @type {(id: string, label: string, options: [value: string, text: string][]) => HTMLSelectElement} */
-  const select = (id, label, options) =>
-    /** @type {HTMLSelectElement} */ (
-      h("select", { class: "field", "aria-label": t(label), "data-id": id },
-        options.map(([value, text]) => h("option", { value }, text)),
-      )
-    );
-
-  const currency = select(
-    "price-currency",
-    "property.priceCurrency",
-    currencies.map((code) => [code, code]),
+  const currency = /** @type {HTMLSelectElement} */ (
+    h("select", { class: "field", "aria-label": t("property.priceCurrency"), "data-id": "price-currency" },
+      currencies.map((value) => h("option", { value }, value)),
+    )
   );
-  const unit = select(
-    "price-unit",
-    "filter.price_unit",
-    Object.entries(priceUnits).map(([value, key]) => [value, t(key ?? "", { price: "…" })]),
+  const noTerm = /** @type {HTMLInputElement} */ (
+    h("input", { type: "checkbox", "data-id": "price-no-term", on: { change: () => submit() } })
   );
 
   const submit = () =>
     apply({
-      price_max: amount.value.trim() && `${amount.value.trim().replace(",", ".")} ${currency.value}/${unit.value}`,
+      monthly_max: amount.value.trim() && `${amount.value.trim().replace(",", ".")} ${currency.value}`,
+      "min-term": noTerm.checked ? NO_TERM : "",
     });
 
   const element = form(
     submit,
-    h("label", {}, t("filter.price_max"), amount),
+    h("label", {}, t("filter.monthly_max"), amount),
     currency,
-    unit,
-    h("p", { class: "small muted" }, t("filter.price_note")),
+    h("label", { class: "tick" }, noTerm, " ", t("filter.no_term")),
+    h("p", { class: "small muted" }, t("filter.monthly_note")),
     button("price-apply"),
   );
 
   return (chosen) => {
     if (element.contains(document.activeElement)) return element;
-    /* The parameter reads like "12.5 EUR/month". */
-    const [, shown = "", code = currency.value, per = unit.value] =
-      /^([\d.,]+) ?([A-Z]{3})\/(\S+)$/.exec(chosen.get("price_max")?.[0] ?? "") ?? [];
+    /* The parameter reads like "12.5 EUR". */
+    const [, shown = "", code = currency.value] =
+      /^([\d.,]+) ?([A-Z]{3})?$/.exec(chosen.get("monthly_max")?.[0] ?? "") ?? [];
     amount.value = shown;
     currency.value = code;
-    unit.value = per;
+    noTerm.checked = chosen.get("min-term")?.[0] === NO_TERM;
     return element;
   };
 }

@@ -32,7 +32,7 @@ const columns = () => [
   ["provenance.participant", (it) => it.participant_name],
   ["provenance.key", (it) => it.key],
   ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],
-  ...["jurisdiction", "category", "exit"].map(rowColumn),
+  ...["jurisdiction", "category", "exit", "monthly"].map(rowColumn),
 ];
 
 /** @type {(hits: Hit[]) => string} */

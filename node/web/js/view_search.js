@@ -200,6 +200,7 @@ class Search {
       suggestedFilters(page, (field, value) => this.toggle(field, value, true)),
       page.loose_matches > 0 && h("p", {}, h("button", { type: "button", class: "chip", on: { click: () => this.change({ text: `match:all ${this.asked.text}` }) } },
         `${t("search.loose")} (${number(page.loose_matches)})`)),
+      page.other_currencies > 0 && h("p", { class: "small muted" }, `${t("search.other_currencies")} ${number(page.other_currencies)}`),
       page.truncated_entries > 0 && h("p", { class: "small muted" }, t("search.truncated", { count: number(page.truncated_entries) })));
     replace(this.feed, feedLink(this.address));
     document.title = `${nothing ? t("search.title") : this.asked.text.trim() || told} · fedcat`;
@@ -207,7 +208,9 @@ class Search {
       this.asked.chosen.size > 0 && h("button", { class: "button", type: "button", on: { click: () => this.change({ chosen: new Map() }) } }, t("search.clear")));
     replace(this.chips, chips(this.asked.chosen, page.facets, (...change) => this.toggle(...change)));
     const sort = this.asked.sort || typedSort(this.asked.text) || (nothing ? "newest" : "best");
-    replace(this.sort, sorts.filter((name) => name !== "best" || !nothing).map((name) => h("option", { value: name, selected: name === sort }, t(`sort.${name}`))));
+    /* Only links ask for the order by listed price. */
+    const offered = sorts.filter((name) => name === "price" ? sort === name : name !== "best" || !nothing);
+    replace(this.sort, offered.map((name) => h("option", { value: name, selected: name === sort }, t(`sort.${name}`))));
     this.tail();
     if (again) this.tell(focus);
   }

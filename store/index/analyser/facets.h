@@ -172,8 +172,14 @@ uint32_t fc_facets_from_numbers(uint32_t numbers);
     X(MODIFIED, "modified", "updated", "when the data was last changed")                           \
     X(ISSUED, "issued", "published", "when it was first published")                                \
     X(TIME, "time", "temporal", "the time that it covers: any of its periods overlaps the range")
+#define FC_FILTER_COST_TABLE(X)                                                                    \
+    X(MONTHLY, "monthly", "",                                                                      \
+      "what a month of continuous use costs: a range such as `<50EUR` or `10..50CHF`")             \
+    X(MIN_TERM, "min-term", "",                                                                    \
+      "the minimum term in months of the plan with that cost; `<=1` means no commitment")
 #define FC_FILTER_TABLE(X)                                                                         \
     FC_FILTER_DATE_TABLE(X)                                                                        \
+    FC_FILTER_COST_TABLE(X)                                                                        \
     X(BBOX, "bbox", "",                                                                            \
       "`west,south,east,north` in degrees: one of the entry's areas intersects it")
 

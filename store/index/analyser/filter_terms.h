@@ -9,7 +9,7 @@
 void fc_place_terms_add(struct fc_analyser *analyser, const struct fc_description *about);
 /* Adds the certificates that the entry claims, and the times in which they are not valid. */
 void fc_certificate_terms_add(struct fc_analyser *analyser, const struct fc_description *about);
-/* Adds whether the offer is free or paid, its currency and its amounts. */
+/* Adds whether the offer is free or paid, its currency, its amounts and its monthly cost. */
 void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_description *about);
 /* Adds the entry's dates, the periods that it covers, and its bounding boxes. */
 void fc_range_terms_add(struct fc_analyser *analyser, const struct fc_description *about);

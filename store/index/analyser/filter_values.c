@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/index/analyser/analyser.h"
+#include "store/model/price/currency.h"
 #include "store/util/ascii.h"
 #include "store/util/crypto.h"
 #include "store/util/pack.h"
@@ -31,17 +32,6 @@ uint64_t fc_lapse_scheme(struct fc_span value)
     return fc_fnv(FC_FNV_BASIS, value);
 }
 
-/* Flips the sign bit, so that days sort as unsigned numbers. */
-static uint32_t encode_day(int32_t day)
-{
-    return (uint32_t)day ^ 0x80000000U;
-}
-
-static int32_t decode_day(uint32_t value)
-{
-    return (int32_t)(value ^ 0x80000000U);
-}
-
 struct fc_filter_item fc_lapse_item(const struct fc_lapse *lapse)
 {
     uint8_t bytes[16];
@@ -49,8 +39,8 @@ struct fc_filter_item fc_lapse_item(const struct fc_lapse *lapse)
     fc_put_be64(bytes, lapse->scheme);
     /* Inverting the bits of the last day makes the FC_FILTER_NOT_YET lapses sort in descending
      * order. */
-    fc_put_be32(bytes + 8, not_yet ? ~encode_day(lapse->last) : encode_day(lapse->first));
-    fc_put_be32(bytes + 12, encode_day(lapse->last));
+    fc_put_be32(bytes + 8, not_yet ? ~fc_sortable_day(lapse->last) : fc_sortable_day(lapse->first));
+    fc_put_be32(bytes + 12, fc_sortable_day(lapse->last));
     return fc_filter_item(not_yet ? FC_FILTER_NOT_YET : FC_FILTER_ENDED,
                           fc_span(bytes, sizeof bytes));
 }
@@ -64,9 +54,10 @@ bool fc_lapse_read(struct fc_span item, struct fc_lapse *lapse)
     if (kind != FC_FILTER_NOT_YET && kind != FC_FILTER_ENDED)
         return false;
     lapse->scheme = fc_get_be64(item.data + SCHEME_AT);
-    lapse->first =
-        kind == FC_FILTER_ENDED ? decode_day(fc_get_be32(item.data + SORT_KEY_AT)) : INT32_MIN;
-    lapse->last = decode_day(fc_get_be32(item.data + LAST_AT));
+    lapse->first = kind == FC_FILTER_ENDED
+                       ? fc_day_of_sortable(fc_get_be32(item.data + SORT_KEY_AT))
+                       : INT32_MIN;
+    lapse->last = fc_day_of_sortable(fc_get_be32(item.data + LAST_AT));
     return true;
 }
 
@@ -138,18 +129,15 @@ uint32_t fc_column_of_price(double amount)
  * never converted, so this keeps together those that can be compared. */
 uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency, double amount)
 {
-    /* The currencies in the order in which they sort. The empty one is for a price without a
-     * currency. */
-    static const char *const currencies[] = {"EUR", "",    "ALL", "BAM", "BGN", "CAD", "CHF", "CZK",
-                                             "DKK", "GBP", "HUF", "ISK", "JPY", "MDL", "MKD", "NOK",
-                                             "PLN", "RON", "RSD", "SEK", "TRY", "UAH", "USD", NULL};
     enum { AMOUNT_BITS = 24, CURRENCY_BITS = 5 };
-    const int position = fc_span_index(fc_span_str(currency), currencies);
-    if (position < 0 || unit == FC_PER_OTHER)
+    const unsigned rank = fc_currency_rank(currency);
+    if ((rank == 0 && currency[0]) || unit == FC_PER_OTHER)
         return 0;
+    /* Prices without a currency follow those in euros, whose rank is 1. */
+    const uint32_t position = rank <= 1 ? 1 - rank : rank;
     /* Bits 31-29 hold the unit plus 1, so that free offers sort first. Bits 28-24 hold the
      * currency's position. Bits 23-0 hold the top 24 of the amount's 31 bits. */
-    const uint32_t group = ((uint32_t)unit + 1) << CURRENCY_BITS | (uint32_t)position;
+    const uint32_t group = ((uint32_t)unit + 1) << CURRENCY_BITS | position;
     return group << AMOUNT_BITS | fc_column_of_price(amount) >> (31 - AMOUNT_BITS);
 }
 

@@ -8,6 +8,7 @@
 #include "store/index/analyser/terms.h"
 #include "store/model/codes/bbox.h"
 #include "store/model/description/offer_terms.h"
+#include "store/model/price/charge.h"
 
 /* The first byte of a filter item (tag FC_TAG_FILTER) is its kind. If the kind is an enum fc_facet,
  * the rest is an alternative name for a value of that facet. Otherwise the kind is one of these,
@@ -32,6 +33,9 @@ enum fc_filter_term {
     /* No value. Marks an entry that store/derived/offers must process, for example to follow its
      * links. */
     FC_FILTER_FOLLOW_UP,
+    FC_FILTER_MONTHLY,       /* the rank of the monthly cost's currency, one byte */
+    FC_FILTER_EARLIER_PRICE, /* see price_values.h */
+    FC_FILTER_PRICE_ENDED,
 };
 
 #define FC_ANY_CURRENCY "*" /* the currency of a free offer */
@@ -50,6 +54,17 @@ struct fc_filter_item {
 
 /* Makes an FC_TAG_FILTER item. `value` has at most FC_INDEX_VALUE_BYTES. */
 struct fc_filter_item fc_filter_item(unsigned kind, struct fc_span value);
+
+/* Flips the sign bit, so that days sort as unsigned numbers; and back. */
+static inline uint32_t fc_sortable_day(int32_t day)
+{
+    return (uint32_t)day ^ 0x80000000U;
+}
+
+static inline int32_t fc_day_of_sortable(uint32_t value)
+{
+    return (int32_t)(value ^ 0x80000000U);
+}
 
 /* A lapse is a time in which an entry has no valid certificate of a scheme, such as ISO 27001. */
 struct fc_lapse {

@@ -41,6 +41,8 @@ enum fc_column {
     FC_COLUMN_PER_HOUR,
     FC_COLUMN_PER_YEAR,
     FC_COLUMN_PRICE_ORDER, /* fc_column_of_price_order */
+    FC_COLUMN_MONTHLY,     /* fc_column_of_monthly */
+    FC_COLUMN_MIN_TERM,    /* fc_column_of_months */
     FC_COLUMN_SHA256,      /* fc_column_of_sha256 */
     FC_COLUMN_SUBJECT,     /* fc_column_of_subject */
 };

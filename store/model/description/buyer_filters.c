@@ -1,26 +1,30 @@
 #include "store/model/description/buyer_filters.h"
 
+#include <inttypes.h>
+
 #include "store/model/document/country_set.h"
 #include "store/util/append.h"
 
-struct fc_price_classes fc_desc_price_classes(const struct fc_description *about)
+struct fc_price_classes fc_desc_price_classes(const struct fc_description *about,
+                                              const struct fc_price_period *period)
 {
-    const bool has_cost = about->main_charge && about->main_charge->value > 0;
+    const bool has_cost = period->main_charge && fc_charge_has_cost(period->main_charge);
     /* `about->free` is what the document states: yes, no or nothing. The offer is free if it says
-     * so and its main charge does not contradict that, or if any of its plans is free. */
-    bool is_free = about->free == FC_DESC_YES && !has_cost;
-    bool is_on_request = false;
-    for (uint32_t i = 0; i < about->plans.count; i++) {
-        const struct fc_desc_plan *plan = &about->plans.items[i];
-        is_free |= fc_desc_plan_is_free(plan);
-        for (uint32_t k = 0; k < plan->count; k++)
-            is_on_request |= plan->charges[k].on_request;
-    }
+     * so and no price contradicts that, or if any of its plans is free. */
+    const bool is_free = period->has_free_plan || (about->free == FC_DESC_YES && !about->has_cost);
     return (struct fc_price_classes){.is_free = is_free || about->is_partly_free,
                                      .is_paid = has_cost || about->is_partly_free ||
                                                 (about->free == FC_DESC_NO && !is_free),
-                                     .is_on_request = is_on_request,
+                                     .is_on_request = period->is_on_request,
                                      .is_wholly_free = is_free && !has_cost};
+}
+
+struct fc_monthly fc_desc_monthly(const struct fc_description *about,
+                                  const struct fc_price_period *period)
+{
+    if (about->plans.count > 0)
+        return period->monthly;
+    return (struct fc_monthly){.is_known = about->free == FC_DESC_YES && !about->has_cost};
 }
 
 bool fc_desc_has_buyer_filters(const struct fc_description *about)
@@ -69,9 +73,20 @@ static void add_certificates(struct fc_buf *out, struct fc_desc_certificates cer
     fc_buf_finish(&added);
 }
 
+static void add_monthly(struct fc_buf *out, struct fc_monthly monthly)
+{
+    if (!monthly.is_known || !monthly.currency)
+        return;
+    add_filter(out, "monthly", "");
+    fc_buf_format(out, "%" PRIu64 ".%02u%s min-term:%u", monthly.cents / 100,
+                  (unsigned)(monthly.cents % 100), monthly.currency,
+                  (unsigned)monthly.min_term_months);
+}
+
 void fc_desc_buyer_filters(const struct fc_description *about, uint64_t now_ms, struct fc_buf *out)
 {
-    const struct fc_price_classes price = fc_desc_price_classes(about);
+    const struct fc_price_period *period = fc_price_period_on(about->prices, fc_day_of(now_ms));
+    const struct fc_price_classes price = fc_desc_price_classes(about, period);
     add_set(out, "hosting-only", about->hosting_only);
     add_set(out, "jurisdiction-only", about->jurisdiction_only);
     add_certificates(out, about->certificates, now_ms);
@@ -81,6 +96,7 @@ void fc_desc_buyer_filters(const struct fc_description *about, uint64_t now_ms, 
         add_filter(out, "price", "paid");
     if (price.is_on_request)
         add_filter(out, "price", "on-request");
+    add_monthly(out, fc_desc_monthly(about, period));
     for (uint32_t i = 0; i < about->categories.count; i++)
         add_filter(out, "category", about->categories.items[i].code->code);
     if (fc_desc_has_exit_terms(about))

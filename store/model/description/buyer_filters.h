@@ -11,7 +11,13 @@ struct fc_price_classes {
     bool is_wholly_free; /* it is free, and its main charge costs nothing */
 };
 
-struct fc_price_classes fc_desc_price_classes(const struct fc_description *about);
+/* For these two, `period` is one of the description's, from fc_price_period_on. */
+struct fc_price_classes fc_desc_price_classes(const struct fc_description *about,
+                                              const struct fc_price_period *period);
+
+/* An offer without any plan that calls itself free costs nothing a month. */
+struct fc_monthly fc_desc_monthly(const struct fc_description *about,
+                                  const struct fc_price_period *period);
 
 /* Whether the entry is a service, or passes an "-only" filter. */
 bool fc_desc_has_buyer_filters(const struct fc_description *about);

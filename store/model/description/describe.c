@@ -348,11 +348,11 @@ void fc_describe(struct fc_describer *describer)
         fc_describe_jurisdictions(describer);
         fc_describe_exit_terms(describer);
         fc_describe_policy(describer);
-        fc_describe_price(describer);
         fc_describe_distributions(describer);
-        fc_describe_fees(describer);
         describe_values(describer);
         fc_describe_categories(describer);
+        fc_describe_price(describer);
+        fc_describe_fees(describer);
         fc_describe_supporting(describer);
         describer->result->language = source_language ? source_language : guess_language(describer);
     }

@@ -322,16 +322,6 @@ bool fc_desc_status_is_unknown(const struct fc_code *status); /* accepts NULL */
 /* Whether the main subject is an address, a price or the like. */
 bool fc_desc_is_part_of_offer(const struct fc_describer *describer);
 
-/* Reads the price that the node itself states. Its amount may be missing. */
-struct fc_desc_charge fc_desc_read_charge(struct fc_describer *describer,
-                                          const struct fc_desc_node *node);
-
-/* Gives a charge the currency, unit and type of another, where it has none. */
-void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_charge *from);
-
-/* Reads the amount as a number, and derives what the document leaves implicit. */
-void fc_desc_charge_complete(struct fc_describer *describer, struct fc_desc_charge *charge);
-
 /* -- the steps, mostly in files of the same names ---------------------------------------------- */
 
 /* Makes the first choice of the main subject, and sets the entry's kind, such as "service"
@@ -352,8 +342,8 @@ void fc_describe_exit_terms(struct fc_describer *describer);
 void fc_describe_categories(struct fc_describer *describer); /* after the themes */
 void fc_describe_dates(struct fc_describer *describer);
 void fc_describe_policy(struct fc_describer *describer);
-void fc_describe_price(struct fc_describer *describer);
-void fc_describe_fees(struct fc_describer *describer); /* after the price and the distributions */
+void fc_describe_price(struct fc_describer *describer); /* after the categories */
+void fc_describe_fees(struct fc_describer *describer);  /* after the price and the distributions */
 void fc_describe_supporting(struct fc_describer *describer); /* after the titles and certificates */
 
 void fc_describe_other_texts(struct fc_describer *describer); /* after all that use texts */

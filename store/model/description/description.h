@@ -13,6 +13,7 @@
 #include "store/model/description/attestation.h"
 #include "store/model/description/offer_terms.h"
 #include "store/model/document/statements.h"
+#include "store/model/price/periods.h"
 
 struct fc_desc_agent { /* an organisation, a person or a contact point */
     const char *iri;
@@ -51,13 +52,6 @@ struct fc_desc_period { /* either end may be open */
     const char *start, *end;
 };
 
-struct fc_desc_price {    /* one price that stands for all the plans */
-    const char *amount;   /* a decimal number, or free text */
-    const char *currency; /* ISO 4217 */
-    const char *unit;     /* a UN/CEFACT code, or free text */
-    const char *details;  /* a URL, or free text */
-};
-
 enum fc_desc_flag { FC_DESC_UNKNOWN, FC_DESC_NO, FC_DESC_YES };
 
 /* Dates are ISO 8601, as precise as the document gives them: "2020", "2020-03-01T10:00:00Z". */
@@ -92,11 +86,12 @@ struct fc_description {
     struct fc_desc_values rights; /* other statements about rights */
     struct fc_desc_strings terms; /* terms and conditions: URLs or text */
     struct fc_desc_policies policies;
-    struct fc_desc_strings conditions;        /* the rules of all policies: "prohibition sell" */
-    const char *offer_id;                     /* of the first policy */
-    struct fc_desc_plans plans;               /* price plans */
-    const struct fc_desc_charge *main_charge; /* the one in `price`; may be NULL */
-    struct fc_desc_price price;
+    struct fc_desc_strings conditions; /* the rules of all policies: "prohibition sell" */
+    const char *offer_id;              /* of the first policy */
+    struct fc_price_plans plans;       /* those of all times */
+    struct fc_price_periods prices;
+    const char *pricing; /* information about prices: a URL, or free text */
+    bool has_cost;       /* at some time, one of its charges is above zero */
     enum fc_desc_flag free, personal_data;
     bool is_partly_free; /* some distributions are free, and others need a fee */
 

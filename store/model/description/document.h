@@ -22,6 +22,7 @@ struct fc_document_fact {
     int field;                                 /* enum fc_document_field */
     char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* of names and descriptions, a tag; else empty */
     char *text;
+    struct fc_days days; /* on which it holds; only those of prices are limited */
 };
 
 struct fc_document {  /* NUL-terminated UTF-8 owned by the document; NULL where it says nothing */

@@ -1,9 +1,11 @@
 /* Flattens a description into facts, for the API and the pages. A fact is a field of facts.h with
  * one text, such as (FC_FACT_FORMATS, "CSV"). A field with several values has several facts in a
  * row. */
+#include "store/model/description/buyer_filters.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
+#include "store/util/json/json.h"
 #include "store/util/text/theme.h"
 
 struct facts {
@@ -17,7 +19,8 @@ static void add_tagged_fact(struct facts *facts, enum fc_document_field field, c
     size_t bytes_max = field == FC_FACT_DESCRIPTIONS ? FC_SUMMARY_DESCRIPTION_BYTES_MAX
                                                      : FC_SUMMARY_FIELD_BYTES_MAX;
     struct fc_document_fact fact = {.field = (int)field,
-                                    .text = fc_summary_truncate(facts->describer, text, bytes_max)};
+                                    .text = fc_summary_truncate(facts->describer, text, bytes_max),
+                                    .days = FC_ALL_DAYS};
     if (fact.text && fact.text[0]) {
         memcpy(fact.language, language, strnlen(language, sizeof fact.language - 1));
         fc_desc_append(facts->describer, &facts->list, &fact, sizeof fact);
@@ -148,16 +151,67 @@ static void add_jurisdictions(struct facts *facts, struct fc_desc_jurisdictions 
     add_strings(facts, FC_FACT_JURISDICTIONS, fc_desc_dedup_strings(facts->describer, &countries));
 }
 
+static void add_dated_fact(struct facts *facts, enum fc_document_field field, const char *text,
+                           struct fc_days days)
+{
+    const uint32_t count = facts->list.count;
+    add_fact(facts, field, text);
+    if (facts->list.count > count)
+        ((struct fc_document_fact *)facts->list.items)[count].days = days;
+}
+
+/* On any one day, each of these fields has at most one fact. */
+static void add_main_charges(struct facts *facts, struct fc_price_periods prices)
+{
+    for (uint32_t i = 0; i < prices.count; i++) {
+        const struct fc_price_period *period = &prices.items[i];
+        char amount[FC_CHARGE_AMOUNT_BYTES];
+        if (!period->main_charge)
+            continue;
+        const char *text = fc_charge_amount_text(period->main_charge, amount);
+        add_dated_fact(facts, FC_FACT_PRICE, fc_desc_copy(facts->describer, text, strlen(text)),
+                       period->days);
+        add_dated_fact(facts, FC_FACT_CURRENCY, period->main_charge->currency, period->days);
+        add_dated_fact(facts, FC_FACT_PRICE_UNIT, period->main_charge->written_unit, period->days);
+    }
+}
+
+static void add_monthly(struct facts *facts, const struct fc_price_period *period)
+{
+    struct fc_describer *describer = facts->describer;
+    const struct fc_monthly monthly = fc_desc_monthly(describer->result, period);
+    struct fc_buf text = {0};
+    if (!monthly.is_known)
+        return;
+    struct fc_json *json = fc_json_create();
+    fc_monthly_json(json, NULL, &monthly);
+    describer->failed |= fc_json_write(json, &text) != FC_OK;
+    const struct fc_document_fact fact = {
+        .field = FC_FIELD_MONTHLY,
+        .text = describer->failed ? NULL : fc_desc_copy(describer, (char *)text.data, text.len),
+        .days = period->days};
+    if (fact.text)
+        fc_desc_append(describer, &facts->list, &fact, sizeof fact);
+    fc_buf_finish(&text);
+    fc_json_destroy(json);
+}
+
+static void add_monthly_costs(struct facts *facts, struct fc_price_periods prices)
+{
+    if (prices.count == 0)
+        add_monthly(facts, fc_price_period_on(prices, 0));
+    for (uint32_t i = 0; i < prices.count; i++)
+        add_monthly(facts, &prices.items[i]);
+}
+
 /* In the order of FC_FACT_TABLE. */
 static void add_table_facts(struct facts *facts, const struct fc_description *about)
 {
     add_texts(facts, FC_FACT_NAMES, about->titles);
     add_texts(facts, FC_FACT_DESCRIPTIONS, about->descriptions);
     add_values(facts, FC_FACT_AUDIENCE, about->audiences);
-    add_fact(facts, FC_FACT_PRICE, about->price.amount);
-    add_fact(facts, FC_FACT_CURRENCY, about->price.currency);
-    add_fact(facts, FC_FACT_PRICE_UNIT, about->price.unit);
-    add_fact(facts, FC_FACT_PRICING, about->price.details);
+    add_main_charges(facts, about->prices);
+    add_fact(facts, FC_FACT_PRICING, about->pricing);
     add_flag(facts, FC_FACT_FREE, about->free);
     add_values(facts, FC_FACT_CERTIFIED, about->certifications);
     add_values(facts, FC_FACT_CATEGORIES, about->categories);
@@ -211,6 +265,7 @@ void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, b
         add_fact(&facts, FC_FIELD_LICENSE, out->license);
         add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(describer->result->identifiers));
         add_strings(&facts, FC_FIELD_SOURCE, describer->result->sources);
+        add_monthly_costs(&facts, describer->result->prices);
         add_themes(&facts, out);
         add_fact(&facts, FC_FIELD_ENDPOINT, out->endpoint);
     }

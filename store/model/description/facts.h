@@ -64,6 +64,7 @@ enum fc_document_field {
     FC_FIELD_STATUS,
     FC_FIELD_IDENTIFIER, /* by which it is recognised under another key */
     FC_FIELD_SOURCE,     /* IRIs of what it was derived from */
+    FC_FIELD_MONTHLY,    /* the monthly cost, as JSON */
 #define FC_FACT_FIELD(id, ...) FC_FACT_##id,
     FC_FACT_TABLE(FC_FACT_FIELD)
 #undef FC_FACT_FIELD

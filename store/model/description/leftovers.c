@@ -191,7 +191,8 @@ static bool was_judged(const struct fc_walk_step *step)
 {
     const struct fc_desc_object *object = step->object;
     const bool is_reached = step->holder->is_site || step->holder->located;
-    return object->is_placed || object->unread != FC_UNREAD_NONE ||
+    const bool is_unread = object->unread != FC_UNREAD_NONE && object->unread != FC_UNREAD_PRICE;
+    return object->is_placed || is_unread ||
            (object->property == FC_PROP_HOSTED_ON && (is_reached || !step->above));
 }
 
@@ -232,7 +233,8 @@ void fc_describe_leftovers(struct fc_describer *describer)
                                   .hosting.has_unknown = about->hosting_incomplete,
                                   .law.has_unknown = !about->jurisdictions.complete};
     const bool has_promises = about->hosting.count + about->site_codes.count > 0 ||
-                              about->jurisdictions.count > 0 || about->certificates.count > 0;
+                              about->jurisdictions.count > 0 || about->certificates.count > 0 ||
+                              about->plans.count > 0;
     if (!has_promises && strcmp(about->kind, "service") != 0)
         return;
     /* Place names can be many, and occur only if the sites are incomplete. */

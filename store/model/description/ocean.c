@@ -81,8 +81,8 @@ struct fc_desc_list fc_ocean_service_prices(struct fc_describer *describer)
          service && spend_budget_on(describer, service->node); service = service->next) {
         for (const struct fc_stmt_value *price = fc_stmt_values_named(service->node, "prices");
              price && spend_budget_on(describer, price->node); price = price->next) {
-            const struct fc_desc_charge charge = {.amount = text_named(price->node, "price"),
-                                                  .currency = currency_of(price->node, base)};
+            const struct fc_charge charge = {.amount = text_named(price->node, "price"),
+                                             .currency = currency_of(price->node, base)};
             if (charge.amount && charge.amount[0]) {
                 describer->budget -= (int64_t)(strlen(charge.amount) + strlen(charge.currency));
                 fc_desc_append(describer, &charges, &charge, sizeof charge);

@@ -8,7 +8,7 @@
 /* Returns why the asset is no longer current, or NULL if it still is. */
 const struct fc_code *fc_ocean_lifecycle(const struct fc_stmt_node *asset);
 
-/* The prices of the main subject's services, as a list of struct fc_desc_charge that have only an
+/* The prices of the main subject's services, as a list of struct fc_charge that have only an
  * amount and a currency. An older indexer's single price is read like any offer's. */
 struct fc_desc_list fc_ocean_service_prices(struct fc_describer *describer);
 

@@ -83,36 +83,6 @@ const char *fc_exit_term_name(enum fc_exit_term term)
     return names[term];
 }
 
-const char *fc_charge_type_name(enum fc_charge_type type)
-{
-    static const char *const names[] = {NULL, "once", "recurring", "usage"};
-    return names[type];
-}
-
-bool fc_desc_plan_has(const struct fc_desc_plan *plan, const struct fc_desc_charge *charge)
-{
-    for (uint32_t i = 0; i < plan->count; i++)
-        if (&plan->charges[i] == charge)
-            return true;
-    return false;
-}
-
-bool fc_desc_plan_is_known(const struct fc_desc_plan *plan)
-{
-    for (uint32_t i = 0; i < plan->count; i++)
-        if (!plan->charges[i].is_number)
-            return false;
-    return plan->count > 0;
-}
-
-bool fc_desc_plan_is_free(const struct fc_desc_plan *plan)
-{
-    for (uint32_t i = 0; i < plan->count; i++)
-        if (plan->charges[i].value > 0)
-            return false;
-    return fc_desc_plan_is_known(plan);
-}
-
 const char *fc_constraint_logic_name(enum fc_constraint_logic logic)
 {
     static const char *const names[] = {NULL, "and", "or", "xone"};

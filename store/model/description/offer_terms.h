@@ -1,5 +1,5 @@
 /* The parts of a description (description.h) by which a buyer chooses between offers: certificates,
- * foreign law, terms for leaving, prices and usage policies. All of it is claimed by the provider,
+ * foreign law, terms for leaving and usage policies. All of it is claimed by the provider,
  * and not verified. The *_name functions return the static names that the API uses. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_OFFER_TERMS_H
 #define FC_STORE_MODEL_DESCRIPTION_OFFER_TERMS_H
@@ -137,64 +137,6 @@ enum fc_exit_term {
 
 enum { FC_EXIT_TERMS = FC_EXIT_TERM_DOCUMENTATION + 1 };
 const char *fc_exit_term_name(enum fc_exit_term term);
-
-/* -- prices ------------------------------------------------------------------------------------ */
-
-enum fc_charge_type { FC_CHARGE_UNSTATED, FC_CHARGE_ONCE, FC_CHARGE_RECURRING, FC_CHARGE_USAGE };
-const char *fc_charge_type_name(enum fc_charge_type type); /* NULL if unstated */
-
-/* The units in which prices can be compared, in the order in which they are sorted. */
-enum fc_price_unit {
-    FC_PER_MONTH,
-    FC_PER_GB_MONTH,
-    FC_PER_HOUR,
-    FC_PER_YEAR,
-    FC_PER_NOTHING, /* it has neither a unit nor a period */
-    FC_PER_OTHER,
-};
-
-/* The number of units that a search filter can name, which are those before FC_PER_NOTHING. */
-enum { FC_PRICE_UNITS = FC_PER_NOTHING };
-
-/* Parses a unit such as "month", "GB-month" or "pro Stunde". */
-enum fc_price_unit fc_price_unit_find(struct fc_span text);
-
-struct fc_desc_charge { /* a component of a plan */
-    const char *name;
-    enum fc_charge_type type;
-    const char *amount; /* as written; NULL if it is in another document */
-    const char *currency;
-    const char *written_unit; /* its unit and period as written */
-    const char *unit;         /* what is counted: "GB", "use", "user", or as written */
-    const char *period;       /* "hour", "day", "week", "month", "quarter" or "year" */
-    uint32_t periods;         /* how many of them the amount is for */
-    enum fc_price_unit per;   /* `unit` and `period` combined, for comparing prices */
-    double value;             /* of the amount, if it `is_number` */
-    /* `is_number` says that `amount` could be parsed. `on_request` says that it is a text such as
-     * "on request". */
-    bool is_number, on_request;
-};
-
-/* A buyer who chooses a plan pays all of its charges. */
-struct fc_desc_plan {
-    const char *name;
-    const struct fc_desc_charge *charges;
-    uint32_t count;
-};
-
-struct fc_desc_plans { /* alternatives */
-    const struct fc_desc_plan *items;
-    uint32_t count;
-};
-
-/* Whether `charge` points to one of the plan's charges. */
-bool fc_desc_plan_has(const struct fc_desc_plan *plan, const struct fc_desc_charge *charge);
-
-/* Whether the plan has charges, and all their amounts are numbers. */
-bool fc_desc_plan_is_known(const struct fc_desc_plan *plan);
-
-/* Whether the plan is known, and all its amounts are zero. */
-bool fc_desc_plan_is_free(const struct fc_desc_plan *plan);
 
 /* -- usage policies (ODRL) --------------------------------------------------------------------- */
 

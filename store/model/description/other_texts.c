@@ -93,7 +93,9 @@ static void add_free_texts(struct fc_describer *describer, struct fc_desc_list *
     const struct fc_description *about = describer->result;
     const struct fc_desc_values lists[] = {about->formats, about->frequencies, about->languages};
     add_prose(describer, texts, about->version);
-    add_prose(describer, texts, about->price.amount);
+    for (uint32_t i = 0; i < about->prices.count; i++)
+        if (about->prices.items[i].main_charge)
+            add_prose(describer, texts, about->prices.items[i].main_charge->amount);
     for (uint32_t i = 0; i < about->hosting.count; i++) {
         const char *place = about->hosting.items[i];
         if (strlen(place) > 2) /* not a country code */

@@ -106,10 +106,12 @@ static void emit_offer_terms(struct sink *sink, const struct fc_description *abo
         for (uint32_t i = 0; i < about->exit_terms[term].count; i++)
             emit_prose(sink, about->exit_terms[term].items[i]);
     for (uint32_t i = 0; i < about->plans.count; i++) {
-        const struct fc_desc_plan *plan = &about->plans.items[i];
+        const struct fc_price_plan *plan = &about->plans.items[i];
         emit_prose(sink, plan->name);
-        for (uint32_t k = 0; k < plan->count; k++)
-            emit_prose(sink, plan->charges[k].name);
+        for (uint32_t k = 0; k < plan->count; k++) {
+            emit_prose(sink, plan->charges[k]->name);
+            emit_prose(sink, plan->charges[k]->conditions.option);
+        }
     }
 }
 
@@ -118,8 +120,7 @@ static void emit_details(struct sink *sink, const struct fc_description *about)
     const struct fc_desc_values values[] = {
         about->places,        about->audiences,   about->licenses,       about->rights,
         about->access_rights, about->legislation, about->data_protection};
-    const char *const texts[] = {about->street, about->postcode, about->locality,
-                                 about->price.details};
+    const char *const texts[] = {about->street, about->postcode, about->locality, about->pricing};
     emit_strings(sink, FC_TIER_DETAIL, about->identifiers);
     emit_strings(sink, FC_TIER_DETAIL, about->registration_numbers);
     for (size_t i = 0; i < sizeof values / sizeof values[0]; i++)

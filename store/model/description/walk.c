@@ -17,7 +17,7 @@ static const uint8_t contexts[FC_PROP_COUNT] = {
     [FC_PROP_SCOPE] = FC_WALK_HARMLESS,        [FC_PROP_POLICY] = FC_WALK_HARMLESS,
     [FC_PROP_THEME] = FC_WALK_HARMLESS,        [FC_PROP_KEYWORD] = FC_WALK_HARMLESS,
     [FC_PROP_LANGUAGE] = FC_WALK_HARMLESS,     [FC_PROP_IGNORED] = FC_WALK_HARMLESS,
-    [FC_PROP_STATUS] = FC_WALK_HARMLESS,
+    [FC_PROP_STATUS] = FC_WALK_HARMLESS,       [FC_PROP_PRICE_PLACE] = FC_WALK_HARMLESS,
 };
 
 /* TM Forum uses one property for dependencies and for offerings that are merely related. */
@@ -35,9 +35,13 @@ static bool is_alternative(const struct fc_desc_node *link)
 bool fc_desc_is_harmless(const struct fc_desc_object *object)
 {
     /* These have no meaning of their own in the vocabularies. */
-    static const char *const names[] = {"manufacturedBy",  "manufacturer",     "copyrightOwnedBy",
-                                        "copyrightHolder", "acceptedIssuers",  "availableAtOrFrom",
-                                        "eligibleRegion",  "ineligibleRegion", NULL};
+    static const char *const names[] = {"manufacturedBy",
+                                        "manufacturer",
+                                        "copyrightOwnedBy",
+                                        "copyrightHolder",
+                                        "acceptedIssuers",
+                                        "ineligibleRegion",
+                                        NULL};
     if (object->property == FC_PROP_OTHER || object->property == FC_PROP_OWNER)
         return fc_is_one_of(object->name->local, names);
     if (object->property == FC_PROP_DEPENDENCY)

@@ -106,6 +106,18 @@
     X(PRICE_QUANTITY, "quantity that the price is for")                                            \
     X(PRICE_TYPE, "price type")                                                                    \
     X(PRICING, "pricing information")                                                              \
+    X(MAX_PRICE, "upper end of a price range")                                                     \
+    X(PERCENTAGE, "price as a percentage")                                                         \
+    X(DISCOUNT, "discount on a price")                                                             \
+    X(ADD_ON, "optional extra")                                                                    \
+    X(TAX_INCLUDED, "whether a price includes tax")                                                \
+    X(PRICE_UNTIL, "end of a price")                                                               \
+    X(PRICE_PLACE, "place where a price applies")                                                  \
+    X(MIN_TERM, "minimum term")                                                                    \
+    X(BILLING_START, "start of billing")                                                           \
+    X(ELIGIBLE_QUANTITY, "quantities for which a price applies")                                   \
+    X(MINIMUM, "lower end of a quantity")                                                          \
+    X(MAXIMUM, "upper end of a quantity")                                                          \
     X(FREE, "free of charge")                                                                      \
     X(HOSTING, "where the data is stored")                                                         \
     X(LOCATION, "location")                                                                        \

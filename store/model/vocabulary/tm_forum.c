@@ -33,6 +33,8 @@ static const struct fc_vocabulary_row tm_forum_properties[] = {
     {FC_PROP_PRICE_PERIOD, "recurringChargePeriodType recurringChargePeriod"},
     {FC_PROP_PRICE_PERIODS, "recurringChargePeriodLength"},
     {FC_PROP_PRICE_TYPE, "priceType"},
+    {FC_PROP_PERCENTAGE, "percentage"},
+    {FC_PROP_DISCOUNT, "productOfferPriceAlteration priceAlteration"},
     {FC_PROP_UNIT, "units"},
     {FC_PROP_PLACE, "place"},
     {FC_PROP_MODIFIED, "lastUpdate"},

@@ -167,6 +167,10 @@ bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_s
     *known = value;
     if (field == FC_QUERY_BBOX)
         return fc_range_bbox(value, &box);
+    if (field == FC_QUERY_MONTHLY)
+        return fc_range_monthly_read(value, &(struct fc_monthly_range){0});
+    if (field == FC_QUERY_MIN_TERM)
+        return fc_range_months_read(value, &(uint32_t){0}, &(uint32_t){0});
     if (fc_query_is_date(field))
         return fc_range_days(value, &low, &high) && low <= high;
     if ((unsigned)facet < FC_FACETS && fc_facets[facet].form != FC_FACET_AS_FOLDED)
@@ -199,6 +203,10 @@ static const struct {
     [FC_QUERY_PRICE] = {"free, paid, on-request, <9.99EUR, 10..50CHF, <10EUR/month",
                         "free, paid, on-request, or a range in one currency such as <9.99EUR, "
                         "10..50CHF or <10EUR/month (or /hour, /year, /GB-month)"},
+    [FC_QUERY_MONTHLY] = {"<50EUR, 10..50CHF, >=99.99USD",
+                          "a range in one European or other major currency, such as <50EUR or "
+                          "10..49.99CHF"},
+    [FC_QUERY_MIN_TERM] = {"<=1, 12, 12..36", "a range of months, such as <=1 or 12..36"},
     [FC_QUERY_CERTIFIED] = {NULL, "a scheme with a listed edition or level, or with none"},
     [FC_QUERY_MODIFIED] = DATES,
     [FC_QUERY_ISSUED] = DATES,
@@ -230,7 +238,8 @@ struct fc_query_advice fc_query_advice(enum fc_query_field field)
 bool fc_query_is_strict(enum fc_query_field field)
 {
     const enum fc_facet facet = fc_field_facet(field);
-    return (unsigned)facet < FC_FACETS && fc_facets[facet].strict;
+    return field == FC_QUERY_MONTHLY || field == FC_QUERY_MIN_TERM ||
+           ((unsigned)facet < FC_FACETS && fc_facets[facet].strict);
 }
 
 bool fc_query_is_set(enum fc_query_field field)
@@ -243,7 +252,7 @@ bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort)
 {
     static const char *const sorts[] = {"best",  "newest",   "oldest",    "name",
                                         "-name", "modified", "-modified", "price",
-                                        "-price", NULL};
+                                        "-price", "monthly", "-monthly", NULL};
     int found = fc_span_index(name, sorts);
     if (found >= 0)
         *sort = (enum fc_query_sort)found;

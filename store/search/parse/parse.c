@@ -245,9 +245,11 @@ static bool add_value(struct parser *p, enum fc_query_field field, struct fc_spa
         if (!fc_query_is_strict(field)) /* which must not become a search for words */
             return false;
     }
-    if (field == FC_QUERY_PRICE && fc_range_price_read(known, &range) && !range.currency[0])
+    if ((field == FC_QUERY_PRICE || field == FC_QUERY_MONTHLY) &&
+        fc_range_price_read(known, &range) && !range.currency[0])
         note(p, at, value.len, FC_QUERY_NOTE_CURRENCY, NULL,
-             "price: without a currency this is in euros; for another, write it as in <100CHF");
+             "%s: without a currency this is in euros; for another, write it as in <100CHF",
+             fc_query_field_name(field));
     return add(p, field, fc_query_typed_match(field, known), known, at);
 }
 
@@ -279,7 +281,8 @@ static bool value_list(struct parser *p, enum fc_query_field field)
     bool any = false;
     if (fc_query_is_set(field))
         return value_set(p, field);
-    bool list = field != FC_QUERY_KEY && field != FC_QUERY_BBOX && field != FC_QUERY_PRICE;
+    bool list = field != FC_QUERY_KEY && field != FC_QUERY_BBOX && field != FC_QUERY_PRICE &&
+                field != FC_QUERY_MONTHLY;
     do {
         size_t at = p->pos;
         struct fc_span value;

@@ -84,8 +84,13 @@ enum fc_query_sort {
      * without such a price come last. */
     FC_QUERY_PRICE_UP,
     FC_QUERY_PRICE_DOWN,
+    /* By currency, then by monthly cost. Offers that are not current follow, and then entries
+     * without such a cost. */
+    FC_QUERY_MONTHLY_UP,
+    FC_QUERY_MONTHLY_DOWN,
 };
-#define FC_QUERY_SORT_NAMES "best, newest, oldest, name, -name, modified, -modified, price or -price"
+#define FC_QUERY_SORT_NAMES                                                                        \
+    "best, newest, oldest, name, -name, modified, -modified, price, -price, monthly or -monthly"
 bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort); /* false: no such order */
 
 const char *fc_facet_name(enum fc_facet facet);
@@ -115,7 +120,7 @@ struct fc_query {
                       (store/search/read/duplicates.h); `total` still counts entries */
     /* Leave out addresses, prices, labels and the like, unless it asks for a key or their kind. */
     bool hide_supporting;
-    uint64_t now_ms; /* which certificates must be valid at; 0: none that has an end counts */
+    uint64_t now_ms; /* at which certificates and prices must be valid; 0: none that has an end counts */
     struct fc_span cursor; /* from the previous page; empty: the first page. Borrowed */
 };
 

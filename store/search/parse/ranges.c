@@ -1,8 +1,10 @@
 #include "store/search/parse/ranges.h"
 
+#include <math.h>
 #include <string.h>
 
-#include "store/index/analyser/filter_values.h"
+#include "store/index/analyser/price_values.h"
+#include "store/model/price/currency.h"
 #include "store/search/parse/dates.h"
 #include "store/util/ascii.h"
 #include "store/util/decimal.h"
@@ -99,27 +101,30 @@ static bool is_digit_or_point(uint8_t c)
 }
 
 /* Reads a number with an optional currency before or after it. */
-static bool read_amount(struct fc_span text, char currency[4], uint32_t *value)
+static bool read_amount(struct fc_span text, char currency[4], double *amount)
 {
     size_t start = 0;
-    double amount;
     while (start < text.len && !is_digit_or_point(text.data[start]))
         start++;
     size_t end = start;
     while (end < text.len && is_digit_or_point(text.data[end]))
         end++;
-    if (!fc_decimal_read(fc_span(text.data + start, end - start), &amount))
-        return false;
-    *value = fc_column_of_price(amount);
-    return read_currency(trim_spaces(fc_span(text.data, start)), currency) &&
+    return fc_decimal_read(fc_span(text.data + start, end - start), amount) &&
+           read_currency(trim_spaces(fc_span(text.data, start)), currency) &&
            read_currency(trim_spaces(fc_span(text.data + end, text.len - end)), currency);
 }
 
-bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
+struct amounts {
+    double low, high; /* 0 and INFINITY if open */
+    bool excludes_low, excludes_high;
+    char currency[4];
+    enum fc_price_unit unit;
+};
+
+static bool read_amounts(struct fc_span text, struct amounts *out)
 {
     struct ends ends;
-    *out = (struct fc_price_range){
-        .low = fc_column_of_price(0), .high = UINT32_MAX, .unit = FC_PER_NOTHING};
+    *out = (struct amounts){.high = INFINITY, .unit = FC_PER_NOTHING};
     const uint8_t *slash = text.len > 0 ? memchr(text.data, '/', text.len) : NULL;
     if (slash) {
         const size_t len = (size_t)(slash - text.data);
@@ -128,18 +133,63 @@ bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
         if ((unsigned)out->unit >= FC_PRICE_UNITS)
             return false;
     }
-
-    if (!split_range(text, &ends) ||
-        (ends.low.len > 0 && !read_amount(ends.low, out->currency, &out->low)) ||
-        (ends.high.len > 0 && !read_amount(ends.high, out->currency, &out->high)))
+    if (!split_range(text, &ends))
         return false;
+    out->excludes_low = ends.exclusive && ends.low.len > 0;
+    out->excludes_high = ends.exclusive && ends.high.len > 0;
+    return (ends.low.len == 0 || read_amount(ends.low, out->currency, &out->low)) &&
+           (ends.high.len == 0 || read_amount(ends.high, out->currency, &out->high));
+}
+
+bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
+{
+    struct amounts amounts;
+    const bool is_valid = read_amounts(text, &amounts);
     /* Prices are encoded as integers in the same order, so the adjacent integer excludes the bound
      * itself. */
-    if (ends.exclusive && ends.low.len > 0)
-        out->low++;
-    if (ends.exclusive && ends.high.len > 0)
-        out->high--;
-    return out->low <= out->high;
+    *out = (struct fc_price_range){.low = fc_column_of_price(amounts.low) + amounts.excludes_low,
+                                   .high = fc_column_of_price(amounts.high) - amounts.excludes_high,
+                                   .unit = amounts.unit};
+    memcpy(out->currency, amounts.currency, sizeof out->currency);
+    return is_valid && out->low <= out->high;
+}
+
+/* Gives the lowest and highest whole multiples of 1 / `scale` in the range, which may be none. */
+static bool to_whole_numbers(const struct amounts *amounts, double scale, double largest,
+                             int64_t ends[2])
+{
+    const double rounding = 1e-6;
+    const double low = fmin(amounts->low * scale, largest),
+                 high = fmin(amounts->high * scale, largest);
+    ends[0] = (int64_t)(amounts->excludes_low ? floor(low + rounding) + 1 : ceil(low - rounding));
+    ends[1] =
+        (int64_t)(amounts->excludes_high ? ceil(high - rounding) - 1 : floor(high + rounding));
+    return low <= high && ends[1] >= 0;
+}
+
+bool fc_range_monthly_read(struct fc_span text, struct fc_monthly_range *out)
+{
+    struct amounts amounts;
+    int64_t cents[2];
+    if (!read_amounts(text, &amounts) || !to_whole_numbers(&amounts, 100, 1e15, cents) ||
+        (amounts.unit != FC_PER_NOTHING && amounts.unit != FC_PER_MONTH))
+        return false;
+    const unsigned rank = fc_currency_rank(amounts.currency[0] ? amounts.currency : "EUR");
+    *out = (struct fc_monthly_range){rank, fc_column_of_monthly(rank, (uint64_t)cents[0]),
+                                     fc_column_of_monthly(rank, (uint64_t)cents[1]), cents[0] == 0};
+    return rank != 0;
+}
+
+bool fc_range_months_read(struct fc_span text, uint32_t *low, uint32_t *high)
+{
+    struct amounts amounts;
+    int64_t months[2];
+    if (!read_amounts(text, &amounts) || amounts.currency[0] || amounts.unit != FC_PER_NOTHING ||
+        !to_whole_numbers(&amounts, 1, 1e9, months))
+        return false;
+    *low = fc_column_of_months((uint32_t)months[0]);
+    *high = fc_column_of_months((uint32_t)months[1]);
+    return true;
 }
 
 bool fc_range_bbox(struct fc_span text, struct fc_bbox *out)

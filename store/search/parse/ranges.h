@@ -5,7 +5,7 @@
 #define FC_STORE_SEARCH_PARSE_RANGES_H
 
 #include "store/model/codes/bbox.h"
-#include "store/model/description/offer_terms.h"
+#include "store/model/price/unit.h"
 
 /* The open ends of a range of days. */
 enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
@@ -24,6 +24,18 @@ struct fc_price_range {
 /* Parses "<100EUR", "10..50CHF/month" or "€9.99". A range with two currencies is invalid, as is a
  * reversed one. */
 bool fc_range_price_read(struct fc_span text, struct fc_price_range *out);
+
+struct fc_monthly_range {
+    unsigned currency_rank; /* that of the euro if none is given */
+    uint32_t low, high;     /* inclusive values of FC_COLUMN_MONTHLY in that currency */
+    bool has_zero;          /* free offers match too */
+};
+
+/* Parses a price range without a unit, or per month. Its currency must have a rank. */
+bool fc_range_monthly_read(struct fc_span text, struct fc_monthly_range *out);
+
+/* Parses a range of months, such as "<=1", into inclusive values of FC_COLUMN_MIN_TERM. */
+bool fc_range_months_read(struct fc_span text, uint32_t *low, uint32_t *high);
 
 /* Parses "west,south,east,north" in degrees. */
 bool fc_range_bbox(struct fc_span text, struct fc_bbox *out);

@@ -97,6 +97,7 @@ static bool is_told(const struct fc_document_fact *fact)
         [FC_FIELD_STATUS] = true,
         [FC_FIELD_IDENTIFIER] = true,
         [FC_FIELD_SOURCE] = true,
+        [FC_FIELD_MONTHLY] = true,
     };
     return told[fact->field];
 }

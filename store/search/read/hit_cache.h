@@ -33,7 +33,7 @@ struct fc_cached_hit {
     const struct fc_cached_text *texts;
     uint32_t text_count;
     /* Single values of the document, each with its field: its names in all languages, and the other
-     * values that results show. */
+     * values that results show. Prices are there for every period. */
     const struct fc_document_fact *facts;
     uint32_t fact_count;
     /* Whether `provider_name` and `country` come from the provider's own entry, and not from this

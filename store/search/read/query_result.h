@@ -101,6 +101,7 @@ struct fc_query_hit {
     uint32_t fact_count;
     struct fc_span card;         /* dates, licences and formats (store/search/read/card.h) */
     struct fc_span attestations; /* encoded by fc_attestation_pack */
+    struct fc_span monthly;      /* today's monthly cost, as fc_monthly_json writes it */
     /* Duplicates from other participants; only if the query has `together`. */
     const struct fc_query_origin *others;
     uint32_t other_count;
@@ -139,6 +140,8 @@ struct fc_query_result {
     /* The number of loose matches that were left out. Such an entry has none of the typed words,
      * and has their synonyms only outside its title and keywords. */
     uint64_t loose;
+    /* Offers that match but for a filter `monthly`, which is in another currency than theirs. */
+    uint64_t other_currencies;
     uint64_t entries; /* searchable entries */
     /* Searchable entries with more words than are indexed; 0 for a query without words. */
     uint64_t truncated;
@@ -153,8 +156,8 @@ struct fc_query_result {
     uint64_t pending_offers;
     bool by_attestation;           /* the query filters by `attested` or `provider-attested` */
     enum fc_issuers_state issuers; /* whether the list of trusted issuers is available */
-    /* The next time at which an attestation that the result depends on starts or ends, or
-     * UINT64_MAX. */
+    /* The next time at which a price, certificate or attestation that the result depends on may
+     * start or end, or UINT64_MAX. */
     uint64_t next_change_ms;
     struct fc_query_hit *hits;
     uint32_t hit_count;

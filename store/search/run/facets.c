@@ -445,6 +445,8 @@ static enum fc_err count_waiting(struct fc_search_run *run, enum fc_facet facet,
     enum fc_err err = count_pending(run, facet, tally);
     if (err == FC_OK && facet == FC_FACET_COUNTRY)
         err = count_located(run, tally);
+    if (err == FC_OK && facet == FC_FACET_PRICE)
+        err = fc_run_recount_prices(run, tally);
     if (err == FC_OK && facet == FC_FACET_CERTIFIED)
         err = fc_run_uncount_lapsed(run, tally);
     if (err == FC_OK && facet == FC_FACET_CERTIFIED)

@@ -1,7 +1,7 @@
-/* Filters on an entry's description: licence, format, place, dates, price and the like. The keep_
+/* Filters on an entry's description: licence, format, place, dates and the like. The keep_
  * functions narrow `docs` to those that match; the others add their matches to it.
  *
- * Named values are looked up as index terms. Dates, coordinates and prices are stored in columns of
+ * Named values are looked up as index terms. Dates and coordinates are stored in columns of
  * one number per document, and fc_run_narrow keeps the documents whose number is in a range. For an
  * entry with several periods or areas, the columns hold only their overall extent. Extra terms for
  * its gaps or single areas then refine the result. */
@@ -209,28 +209,6 @@ static enum fc_err keep_intersecting(struct fc_search_run *run, struct fc_span t
     return keep_with_area(run, &box, docs);
 }
 
-/* Amounts are never converted. A range without a currency is in euros, and also matches prices that
- * name none. Free offers match in every currency. */
-static enum fc_err keep_priced(struct fc_search_run *run, const struct fc_price_range *range,
-                               struct fc_docs *docs)
-{
-    struct fc_docs *comparable = fc_docs_create();
-    if (!comparable)
-        return FC_E_NOMEM;
-    enum fc_err err =
-        fc_run_filter_term(run, FC_FILTER_CURRENCY,
-                           fc_span_str(range->currency[0] ? range->currency : "EUR"), comparable);
-    if (err == FC_OK && !range->currency[0])
-        err = fc_run_filter_term(run, FC_FILTER_CURRENCY, (struct fc_span){0}, comparable);
-    if (err == FC_OK)
-        err = fc_run_filter_term(run, FC_FILTER_CURRENCY, fc_span_str(FC_ANY_CURRENCY), comparable);
-    fc_docs_and(docs, comparable);
-    fc_docs_destroy(comparable);
-    if (err != FC_OK)
-        return err;
-    return fc_run_narrow(run, fc_column_of_unit(range->unit), range->low, range->high, docs);
-}
-
 static enum fc_err keep_matching(struct fc_search_run *run, const struct fc_query_term *term,
                                  struct fc_docs *docs)
 {
@@ -239,12 +217,6 @@ static enum fc_err keep_matching(struct fc_search_run *run, const struct fc_quer
         if (!fc_query_has_word(value))
             return FC_E_ARG;
         return keep_place_words(run, value, docs);
-    }
-    if (term->field == FC_QUERY_PRICE) {
-        struct fc_price_range range;
-        if (!fc_range_price_read(value, &range))
-            return FC_E_ARG;
-        return keep_priced(run, &range, docs);
     }
     if (term->field == FC_QUERY_BBOX)
         return keep_intersecting(run, value, docs);
@@ -274,6 +246,8 @@ enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
         return fc_run_named_value(run, FC_FACET_OPEN, fc_span_str("yes"), docs);
     if (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING || facet == FC_FACET_JURISDICTION)
         return fc_run_any_place(run, facet, value, docs);
+    if (facet == FC_FACET_PRICE)
+        return fc_run_price_class(run, value, docs);
     if (facet == FC_FACET_CERTIFIED)
         return add_certified(run, value, docs);
     if (facet == FC_FACET_ATTESTED || facet == FC_FACET_PROVIDER_ATTESTED)
@@ -286,11 +260,13 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
                           struct fc_docs *docs)
 {
     struct fc_span value = fc_run_value(run, term);
-    struct fc_price_range range;
     enum fc_facet facet = fc_field_facet(term->field);
+    if (facet == FC_FACET_PRICE || term->field == FC_QUERY_MONTHLY ||
+        term->field == FC_QUERY_MIN_TERM)
+        return fc_run_price_filter(run, term, docs);
     /* Dates and bounding boxes have no facet, so fc_field_facet returns FC_FACETS for them. */
     const bool is_date_or_bbox = (unsigned)facet == FC_FACETS;
-    if (is_date_or_bbox || (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
+    if (is_date_or_bbox)
         return add_by_narrowing(run, term, docs);
     /* A "set" field asks that all of an entry's countries lie in the set that the term names. */
     if (fc_query_is_set(term->field))

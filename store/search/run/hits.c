@@ -192,8 +192,12 @@ static void put_facts(struct fc_search_run *run, const struct fc_cached_hit *cac
     struct fc_document_fact *facts = fc_run_take(run, (cached->fact_count + 1) * sizeof *facts);
     for (uint32_t i = 0; facts && i < cached->fact_count; i++) {
         const struct fc_document_fact *fact = &cached->facts[i];
-        if (fact->field == FC_FACT_NAMES)
+        if (fact->field == FC_FACT_NAMES || !fc_days_have(fact->days, fc_day_of(run->query->now_ms)))
             continue;
+        if (fact->field == FC_FIELD_MONTHLY) {
+            hit->monthly = fc_run_keep(run, fc_span_str(fact->text));
+            continue;
+        }
         struct fc_span text = fc_run_keep(run, fc_span(fact->text, strlen(fact->text) + 1));
         if (!text.data)
             return;

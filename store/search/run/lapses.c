@@ -8,26 +8,16 @@
 #include "store/index/analyser/filter_values.h"
 #include "store/search/run/priv.h"
 
-enum { DAY_MS = 24 * 60 * 60 * 1000 };
-
 /* A current lapse of a pending document: one that is not merged into the index's rows yet. */
 struct pending_lapse {
     uint64_t scheme; /* from fc_lapse_scheme */
     uint32_t doc;
 };
 
-/* Returns the day of the search, counted from 1970. A search without a time gets the last possible
- * day, so that it trusts no certificate that has an end. */
-static int32_t today_of(const struct fc_query *query)
-{
-    const uint64_t day = query->now_ms / DAY_MS;
-    return query->now_ms == 0 || day > INT32_MAX ? INT32_MAX : (int32_t)day;
-}
-
 /* Lists the current lapses of the documents that are not merged yet. */
 static enum fc_err list_pending_lapses(const struct fc_search_run *run, struct fc_buf *list)
 {
-    const int32_t today = today_of(run->query);
+    const int32_t today = fc_day_of(run->query->now_ms);
     for (uint32_t i = 0; i < run->pending_count; i++) {
         struct fc_span items = run->pending[i].terms.items, bytes;
         struct fc_lapse lapse;
@@ -52,7 +42,7 @@ static enum fc_err list_pending_lapses(const struct fc_search_run *run, struct f
 static enum fc_err add_merged_lapses(struct fc_search_run *run, uint32_t chunk,
                                      const struct fc_lapse *example, struct fc_docs_bits *bits)
 {
-    const int32_t today = today_of(run->query);
+    const int32_t today = fc_day_of(run->query->now_ms);
     const struct fc_filter_item item = fc_lapse_item(example);
     const struct fc_index_key from =
         fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(item.bytes, FC_LAPSE_PREFIX_BYTES));

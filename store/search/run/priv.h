@@ -29,6 +29,9 @@ FC_MUST_USE enum fc_err fc_run_tally(struct fc_search_run *run, struct fc_tally 
 /* Documents with a value of a field that is a facet. */
 FC_MUST_USE enum fc_err fc_run_facet(struct fc_search_run *run, enum fc_query_field field,
                                      struct fc_span value, struct fc_docs *docs);
+/* The same within one part, in its own numbers. */
+FC_MUST_USE enum fc_err fc_run_part_facet(struct fc_search_run *part, enum fc_facet facet,
+                                          struct fc_span value, struct fc_docs *docs);
 /* Words of a search box: narrows run->found to what has them all, or what means the same. */
 FC_MUST_USE enum fc_err fc_run_typed(struct fc_search_run *run);
 /* Adds to the places of `unit` behind the first FC_TIERS what says a concept in any language; with
@@ -137,8 +140,11 @@ void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
 /* Keeps those of `docs` whose value is in low..high. Only their pages are read. */
 FC_MUST_USE enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column,
                                       uint32_t low, uint32_t high, struct fc_docs *docs);
+
+/* -- column_order.c ---------------------------------------------------------------------------- */
+
 /* The first `wanted` documents of run->found that come after `after`, in the query's order by
- * modification date or price; those without one come last. `list` has room for twice as many. */
+ * modification date or cost; those without one come last. `list` has room for twice as many. */
 FC_MUST_USE enum fc_err fc_run_by_column(struct fc_search_run *run, struct fc_ranked after,
                                          uint32_t wanted, struct fc_ranked *list, uint32_t *count);
 
@@ -177,6 +183,30 @@ FC_MUST_USE enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_face
 FC_MUST_USE enum fc_err fc_run_only_places(struct fc_search_run *run,
                                            const struct fc_query_term *terms, size_t count,
                                            struct fc_docs *docs);
+
+/* -- outdated.c -------------------------------------------------------------------------------- */
+
+/* Sets `docs`, which must be empty, to those of `among` that are not current. */
+FC_MUST_USE enum fc_err fc_run_outdated(struct fc_search_run *part, const struct fc_docs *among,
+                                        struct fc_docs *docs);
+
+/* -- price_filters.c --------------------------------------------------------------------------- */
+
+/* Adds the documents that match a term of `price`, `monthly` or `min-term` today. An invalid value
+ * matches none. */
+FC_MUST_USE enum fc_err fc_run_price_filter(struct fc_search_run *run,
+                                            const struct fc_query_term *term, struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_run_price_class(struct fc_search_run *run, struct fc_span name,
+                                           struct fc_docs *docs);
+/* Corrects the counts of run->found by price class for the prices that are different today. */
+FC_MUST_USE enum fc_err fc_run_recount_prices(struct fc_search_run *run, struct fc_tally *tally);
+/* A clause of `monthly` terms cannot judge offers in other currencies. The first function adds them
+ * to its matches, so that the other clauses apply to them. The second counts those that remain, and
+ * removes them. */
+FC_MUST_USE enum fc_err fc_run_admit_other_currencies(struct fc_search_run *run,
+                                                      const struct fc_query_clause *clause,
+                                                      struct fc_docs *docs);
+void fc_run_drop_other_currencies(struct fc_search_run *run);
 
 /* -- lapses.c ---------------------------------------------------------------------------------- */
 

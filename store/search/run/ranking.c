@@ -335,6 +335,8 @@ static enum fc_err find_page(struct fc_search_run *run, const struct fc_page_sta
     case FC_QUERY_MODIFIED_UP:
     case FC_QUERY_PRICE_UP:
     case FC_QUERY_PRICE_DOWN:
+    case FC_QUERY_MONTHLY_UP:
+    case FC_QUERY_MONTHLY_DOWN:
         return fc_run_by_column(run, (struct fc_ranked){cursor->score, cursor->doc}, wanted, list,
                                 count);
     case FC_QUERY_NAME_UP:

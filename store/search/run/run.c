@@ -6,6 +6,7 @@
 #include "store/derived/views/derived.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/observer.h"
+#include "store/search/read/dated_prices.h"
 #include "store/search/read/facet_display_names.h"
 #include "store/search/read/members.h"
 #include "store/search/read/name_order.h"
@@ -146,6 +147,8 @@ static enum fc_err apply_clause(struct fc_search_run *run, const struct fc_query
     if (clause->count > 0)
         unit.typed = fc_run_keep(run, fc_run_value(run, &run->query->terms[clause->first]));
     enum fc_err err = clause_docs(run, clause, &unit, &docs);
+    if (err == FC_OK)
+        err = fc_run_admit_other_currencies(run, clause, docs);
     if (err == FC_OK && clause->negated && run->phrase_count == phrases)
         fc_docs_minus(run->found, docs);
     if (err == FC_OK && !clause->negated) {
@@ -411,6 +414,7 @@ static enum fc_err answer(struct fc_search_run *run, const struct fc_docs *withi
     if (err == FC_OK)
         err = fc_run_drop_loose(run);
     if (err == FC_OK) {
+        fc_run_drop_other_currencies(run);
         run->result->total = fc_docs_count(run->found);
         run->result->entries = fc_docs_count(run->seen);
         err = fc_run_page(run, &page, &count, &next);
@@ -449,6 +453,8 @@ static void finish(struct fc_search_run *run)
     fc_docs_destroy(run->found);
     fc_docs_destroy(run->open);
     fc_docs_destroy(run->nobodys);
+    fc_docs_destroy(run->other_currencies);
+    fc_dated_prices_destroy(run->dated_prices);
     for (unsigned facet = 0; facet < FC_FACETS; facet++)
         fc_docs_destroy(run->chosen[facet]);
     if (run->cursor)
@@ -591,6 +597,8 @@ static enum fc_err run_query(struct fc_replica *replica, struct fc_replica *cons
         return FC_E_NOMEM;
     }
     run->slice = slice;
+    if (query->now_ms > 0) /* prices and certificates begin and end at midnight */
+        found->next_change_ms = ((uint64_t)fc_day_of(query->now_ms) + 1) * 24 * 60 * 60 * 1000;
     err = view_count > 0 ? add_parts(run, views, view_count) : begin_reading(run);
     if (err == FC_OK) {
         run->thesaurus =
@@ -657,6 +665,7 @@ static enum fc_err open_matches(struct fc_replica *replica, const struct fc_quer
         fc_query_matches_close(matches);
         return err;
     }
+    fc_run_drop_other_currencies(run);
     matches->count = fc_docs_count(run->found);
     matches->epoch = run->epoch;
     return FC_OK;

@@ -132,13 +132,19 @@ struct facet_value {
     struct fc_span value;
 };
 
+enum fc_err fc_run_part_facet(struct fc_search_run *part, enum fc_facet facet, struct fc_span value,
+                              struct fc_docs *docs)
+{
+    return fc_facets[facet].form != FC_FACET_AS_FOLDED
+               ? fc_run_filter_value(part, facet, value, docs)
+               : document_facet_docs(part, facet, value, docs);
+}
+
 static enum fc_err facet_value_docs(struct fc_search_run *run, const void *ctx,
                                     struct fc_docs *docs)
 {
     const struct facet_value *wanted = ctx;
-    return fc_facets[wanted->facet].form != FC_FACET_AS_FOLDED
-               ? fc_run_filter_value(run, wanted->facet, wanted->value, docs)
-               : document_facet_docs(run, wanted->facet, wanted->value, docs);
+    return fc_run_part_facet(run, wanted->facet, wanted->value, docs);
 }
 
 enum fc_err fc_run_facet(struct fc_search_run *run, enum fc_query_field field, struct fc_span value,

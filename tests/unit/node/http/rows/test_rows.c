@@ -72,7 +72,7 @@ static void prices_are_in_the_readers_format(void **state)
         {"de", "'offers':{'price':'1234567'}", "1.234.567"},
         {"fr", "'offers':{'price':'0','priceCurrency':'EUR','unitCode':'MON'}", "gratuit"},
         {"en", "'offers':{'price':'auf Anfrage'}", "on request"},
-        {"de", "'offers':{'price':'5','unitText':'<kg>'}", "5 (<kg>)"},
+        {"de", "'offers':{'price':'5','unitText':'<kg>'}", "5 / <kg>"},
         {"en", "'offers':[{'price':'5','unitText':'month'},{'price':'50','unitText':'year'}]",
          "5 per month, or 50 per year"},
         {"en",

@@ -333,7 +333,7 @@ static void facts_of_the_samples(void **state)
     struct table table = {0};
     (void)state;
     check_facts("samples", FEDCAT_SOURCE_DIR "/node/", folders, &table);
-    for (int field = FC_FIELD_SOURCE + 1; field < FC_FIELD_COUNT; field++)
+    for (int field = FC_FIELD_MONTHLY + 1; field < FC_FIELD_COUNT; field++)
         if (table.found[field] == 0)
             fail_msg("no sample has a %s", fact_name(field));
 }

@@ -27,7 +27,7 @@ static void fractional_periods_are_kept_as_written(void **state)
     describe("'@type':'ServiceOffering','price':'3','currency':'EUR','unitText':'1.5 months'",
              &document);
     assert_int_equal(document.about.plans.count, 1);
-    const struct fc_desc_charge *charge = document.about.plans.items[0].charges;
+    const struct fc_charge *charge = document.about.plans.items[0].charges[0];
     assert_int_equal(charge->per, FC_PER_OTHER);
     assert_int_equal(charge->type, FC_CHARGE_RECURRING);
     assert_null(charge->period);
@@ -55,7 +55,7 @@ static void a_bare_duration_is_not_a_period(void **state)
                        rows[i].members);
         describe(members, &document);
         assert_int_equal(document.about.plans.count, 1);
-        assert_int_equal(document.about.plans.items[0].charges->per, rows[i].per);
+        assert_int_equal(document.about.plans.items[0].charges[0]->per, rows[i].per);
         fc_document_finish(&document);
     }
 }

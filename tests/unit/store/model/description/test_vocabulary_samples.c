@@ -40,6 +40,11 @@ static bool has_text(struct fc_desc_texts texts, const char *text)
     return i < texts.count;
 }
 
+static const struct fc_charge *main_charge(const struct fc_description *about)
+{
+    return fc_price_period_on(about->prices, 0)->main_charge;
+}
+
 static void each_file_keeps_its_licence(void **state)
 {
     const struct fc_document *document = *state;
@@ -134,7 +139,7 @@ static void simpl_sections_belong_to_the_offering(void **state)
     assert_string_equal(about->keywords.items[1].text, "level");
     assert_string_equal(about->provider.names.items[0].text, "Hydro");
     assert_string_equal(about->contacts.items[0].email, "a@b.example");
-    assert_string_equal(about->price.amount, "20");
+    assert_string_equal(main_charge(about)->amount, "20");
     assert_string_equal(about->conditions.items[0], "prohibition sell");
     assert_int_equal(about->other_texts.count, 0);
 }
@@ -154,9 +159,9 @@ static void tm_forum_offerings_have_a_seller_and_a_price(void **state)
     assert_string_equal(about->titles.items[0].text, "Clusters");
     assert_string_equal(about->provider.names.items[0].text, "Nube");
     assert_string_equal(about->valid_until, "2025-01-01T00:00:00Z");
-    assert_string_equal(about->price.amount, "12");
-    assert_string_equal(about->price.currency, "EUR");
-    assert_string_equal(about->price.unit, "month");
+    assert_string_equal(main_charge(about)->amount, "12");
+    assert_string_equal(main_charge(about)->currency, "EUR");
+    assert_string_equal(main_charge(about)->written_unit, "month");
 }
 
 static void schema_org_datasets_have_coverage(void **state)
@@ -426,8 +431,8 @@ static void a_free_offering_has_no_price(void **state)
                "'s:billingSchema':{'s:billingSchemaURL':'none'},"
                "'s:offeringPrice':{'s:price':20,'s:currency':'EUR','s:priceType':'free'}}");
     assert_int_equal(about->free, FC_DESC_YES);
-    assert_null(about->price.amount);
-    assert_null(about->price.details);
+    assert_null(main_charge(about));
+    assert_null(about->pricing);
     assert_non_null(strstr(about->warnings.items[0], "price 20 is ignored"));
 }
 

@@ -1,0 +1,234 @@
+/* The rows "price" and "monthly": an offer's plans with their conditions, and what a month of
+ * continuous use costs. */
+#include "node/control/render/dataset_files.h"
+#include "node/http/rows/charge_text.h"
+#include "store/model/description/buyer_filters.h"
+#include "store/util/append.h"
+#include "store/util/date.h"
+
+enum { DAY_MS = 24 * 60 * 60 * 1000 };
+
+static const char *message(const struct fc_row_builder *builder, const char *key)
+{
+    return fc_word(builder->reader->words, key);
+}
+
+/* -- plans ------------------------------------------------------------------------------------- */
+
+/* Returns a message with the day in place of its date. */
+static const char *dated(struct fc_row_builder *builder, const char *key, int32_t day)
+{
+    char text[FC_DATE_TEXT_BYTES];
+    fc_date_text(day > 0 ? (uint64_t)day * DAY_MS : 0, text);
+    text[strcspn(text, "T")] = '\0';
+    return fc_row_format_message(builder, key, fc_row_format_date(builder, text));
+}
+
+static const char *places_text(struct fc_row_builder *builder, struct fc_price_places places)
+{
+    return places.count > 0
+               ? fc_row_format_places(builder, (struct fc_desc_strings){places.items, places.count})
+               : NULL;
+}
+
+static const char *term_text(struct fc_row_builder *builder, uint32_t months)
+{
+    return fc_row_format_message(builder, "price.min_term",
+                                 fc_row_duration_text(builder, months, 'M'));
+}
+
+/* Lists the options that the plan's charges depend on: "Size: L". */
+static const char *options_text(struct fc_row_builder *builder, const struct fc_price_plan *plan)
+{
+    enum { SHOWN = 8 };
+    const char *shown[SHOWN], *all = NULL;
+    size_t count = 0;
+    for (uint32_t i = 0; i < plan->count && count < SHOWN; i++) {
+        const struct fc_price_conditions *conditions = &plan->charges[i]->conditions;
+        if (!conditions->option)
+            continue;
+        shown[count] = fc_row_join(builder, conditions->option_name, ": ", conditions->option);
+        bool is_new = true;
+        for (size_t k = 0; k < count; k++)
+            is_new = is_new && strcmp(shown[k], shown[count]) != 0;
+        if (is_new)
+            all = fc_row_join(builder, all, ", ", shown[count++]);
+    }
+    return all;
+}
+
+/* The conditions that a buyer must meet, and when the plan ends. */
+static const char *conditions_text(struct fc_row_builder *builder, const struct fc_price_plan *plan,
+                                   int32_t today)
+{
+    const uint32_t months = fc_price_plan_min_term(plan);
+    const char *const parts[] = {
+        fc_price_plan_is_trial(plan) ? message(builder, "price.trial") : NULL,
+        options_text(builder, plan),
+        places_text(builder, plan->places),
+        months > 0 ? term_text(builder, months) : NULL,
+        plan->days.last < INT32_MAX && plan->days.last >= today
+            ? dated(builder, "rule.until", plan->days.last)
+            : NULL,
+    };
+    const char *text = NULL;
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        text = fc_row_join(builder, text, " · ", parts[i]);
+    return text;
+}
+
+static const char *name_of(const struct fc_price_plan *plan)
+{
+    if (plan->name || plan->count > 1)
+        return plan->name;
+    const struct fc_charge *charge = plan->charges[0];
+    return fc_price_compare_texts(charge->name, charge->conditions.option) == 0 ? NULL
+                                                                                : charge->name;
+}
+
+/* A plan may be named after its place. */
+static const char *join_unless_equal(struct fc_row_builder *builder, const char *name,
+                                     const char *conditions)
+{
+    return fc_price_compare_texts(name, conditions) == 0
+               ? name
+               : fc_row_join(builder, name, " · ", conditions);
+}
+
+static void add_plan(struct fc_row_builder *builder, const struct fc_price_plan *plan,
+                     int32_t today, bool is_first)
+{
+    const char *name = name_of(plan), *conditions = conditions_text(builder, plan, today);
+    struct fc_row_item item = {.text = fc_row_plan_text(builder, plan),
+                               .note = join_unless_equal(builder, name, conditions)};
+    if (plan->days.last < today)
+        item.warning = dated(builder, "signature.expired", plan->days.last);
+    else if (plan->days.first > today)
+        item.warning = dated(builder, "signature.not_yet", plan->days.first);
+    else if (!is_first)
+        item.text = fc_row_join(builder, message(builder, "rule.or"), " ", item.text);
+    if (plan->days.first > INT32_MIN && plan->days.first <= today)
+        item.note = fc_row_join(builder, item.note, " · ",
+                                dated(builder, "certificate.since", plan->days.first));
+    fc_row_add(builder, item);
+}
+
+/* Today's plans come first. The card shows the one with the offer's main charge, or else the first,
+ * and the number of the others. */
+static void add_plans(struct fc_row_builder *builder)
+{
+    const struct fc_price_plans plans = builder->description->plans;
+    const int32_t today = fc_day_of(builder->reader->now_ms);
+    const struct fc_price_plan *shown =
+        fc_price_period_on(builder->description->prices, today)->main_plan;
+    uint32_t current = 0;
+    for (uint32_t i = 0; i < plans.count; i++) {
+        if (!fc_days_have(plans.items[i].days, today))
+            continue;
+        add_plan(builder, &plans.items[i], today, current++ == 0);
+        shown = shown ? shown : &plans.items[i];
+    }
+    for (uint32_t i = 0; i < plans.count; i++)
+        if (!fc_days_have(plans.items[i].days, today))
+            add_plan(builder, &plans.items[i], today, false);
+    if (shown)
+        fc_row_add_card(builder,
+                        fc_row_join(builder, fc_row_plan_text(builder, shown), " · ",
+                                    conditions_text(builder, shown, today)),
+                        current - 1);
+}
+
+void fc_row_price(struct fc_row_builder *builder)
+{
+    const struct fc_description *description = builder->description;
+    add_plans(builder);
+    if (description->plans.count == 0 && description->free == FC_DESC_YES) {
+        fc_row_add_text(builder, message(builder, "price.free"));
+        fc_row_add_card(builder, message(builder, "price.free"), 0);
+    }
+    if (fc_files_is_link(description->pricing))
+        fc_row_add(builder, (struct fc_row_item){.text = message(builder, "offer.pricing"),
+                                                 .href = description->pricing});
+    else
+        fc_row_add_text(builder, description->pricing);
+}
+
+/* -- the monthly cost -------------------------------------------------------------------------- */
+
+static const char *assumption_text(struct fc_row_builder *builder, enum fc_assumption assumption)
+{
+    static const char *const keys[FC_ASSUMPTIONS] = {
+        [FC_ASSUMES_USER] = "monthly.one_user",
+        [FC_ASSUMES_SETUP_FEE] = "monthly.setup_fee",
+        [FC_ASSUMES_HIGHEST_RATE] = "monthly.highest_rate",
+        [FC_ASSUMES_UPPER_END] = "monthly.upper_end",
+        [FC_ASSUMES_DEAREST_PLACE] = "monthly.dearest_place"};
+    if (assumption == FC_ASSUMES_HOURS)
+        return fc_row_duration_text(builder, FC_HOURS_PER_MONTH, 'H');
+    if (assumption == FC_ASSUMES_STORAGE)
+        return fc_row_join(builder, fc_row_money_text(builder, FC_MONTHLY_GIGABYTES, NULL), " ",
+                           "GB");
+    return message(builder, keys[assumption]);
+}
+
+static const char *assumed_text(struct fc_row_builder *builder, const struct fc_monthly *monthly)
+{
+    const char *list = NULL;
+    for (unsigned i = 0; i < FC_ASSUMPTIONS; i++)
+        if (monthly->assumptions >> i & 1)
+            list =
+                fc_row_join(builder, list, ", ", assumption_text(builder, (enum fc_assumption)i));
+    return list ? fc_row_format_message(builder, "monthly.assumes", list) : NULL;
+}
+
+static const char *excluded_text(struct fc_row_builder *builder, const struct fc_monthly *monthly)
+{
+    struct fc_buf list = {0};
+    for (uint32_t i = 0; monthly->plan && i < monthly->plan->count; i++) {
+        if (!fc_monthly_excludes(monthly, monthly->plan->charges[i]))
+            continue;
+        fc_buf_text(&list, list.len > 0 ? "; " : "");
+        fc_buf_text(&list, fc_row_charge_text(builder, monthly->plan->charges[i], true));
+    }
+    const char *text = fc_row_take_buf(builder, &list);
+    return text[0] ? fc_row_format_message(builder, "monthly.excludes", text) : NULL;
+}
+
+/* Whether the price's card already shows the figure: that of a plan with one monthly charge. */
+static bool is_obvious(const struct fc_price_period *period, const struct fc_monthly *monthly)
+{
+    return monthly->plan == period->main_plan &&
+           (monthly->cents == 0 || (monthly->assumptions == 0 && monthly->plan->count == 1 &&
+                                    period->main_charge->per == FC_PER_MONTH));
+}
+
+void fc_row_monthly(struct fc_row_builder *builder)
+{
+    const struct fc_description *description = builder->description;
+    const struct fc_price_period *period =
+        fc_price_period_on(description->prices, fc_day_of(builder->reader->now_ms));
+    const struct fc_monthly monthly = fc_desc_monthly(description, period);
+    if (!monthly.is_known || (monthly.cents == 0 && is_obvious(period, &monthly)))
+        return;
+    const char *amount =
+        monthly.cents == 0
+            ? message(builder, "price.free")
+            : fc_row_money_text(builder, (double)monthly.cents / 100, monthly.currency);
+    const char *text = fc_row_join(builder, amount, " ", fc_row_tax_text(builder, monthly.tax));
+    const char *const remarks[] = {
+        monthly.min_term_months > 1 ? term_text(builder, monthly.min_term_months) : NULL,
+        assumed_text(builder, &monthly), excluded_text(builder, &monthly)};
+    const char *note = NULL;
+    for (size_t i = 0; i < sizeof remarks / sizeof remarks[0]; i++)
+        note = fc_row_join(builder, note, " · ", remarks[i]);
+    if (!is_obvious(period, &monthly)) {
+        const char *figure = fc_row_join(builder, message(builder, "field.monthly"), ": ", text);
+        fc_row_add_card(builder, fc_row_join(builder, figure, " · ", note), 0);
+    }
+    if (description->plans.count > 1)
+        note = fc_row_join(builder,
+                           join_unless_equal(builder, monthly.plan->name,
+                                             places_text(builder, monthly.plan->places)),
+                           " · ", note);
+    fc_row_add(builder, (struct fc_row_item){.text = text, .note = note});
+}

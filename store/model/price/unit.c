@@ -1,0 +1,223 @@
+#include "store/model/price/unit.h"
+
+#include <math.h>
+
+#include "store/util/ascii.h"
+#include "store/util/decimal.h"
+
+enum { PERIODS_MAX = 9999 };
+
+static const struct fc_code *find_term(struct fc_span text)
+{
+    return fc_code_find(FC_CODES_PRICE_TERM, text);
+}
+
+bool fc_price_term_is(const struct fc_code *term, const char *code)
+{
+    return term && strcmp(term->code, code) == 0;
+}
+
+bool fc_price_term_is_in(const struct fc_code *term, const char *family)
+{
+    return term && term->family && strcmp(term->family, family) == 0;
+}
+
+struct factor {
+    const char *code;
+    double value;
+};
+
+static double factor_of(const struct factor *factors, const char *code)
+{
+    while (factors->code && strcmp(factors->code, code) != 0)
+        factors++;
+    return factors->value;
+}
+
+double fc_price_term_gigabytes(const struct fc_code *term)
+{
+    static const struct factor sizes[] = {
+        {"MB", 0.001}, {"GB", 1}, {"GiB", 1.073741824}, {"TB", 1000}, {"TiB", 1099.511627776}, {0}};
+    return term ? factor_of(sizes, term->code) : 0;
+}
+
+/* -- reading ----------------------------------------------------------------------------------- */
+
+static bool is_separator(uint8_t c)
+{
+    return c == ' ' || c == '/' || c == '-' || c == '_' || c == '*';
+}
+
+/* Removes the last word from `*text`, and returns it. */
+static struct fc_span take_last_word(struct fc_span *text)
+{
+    while (text->len > 0 && is_separator(text->data[text->len - 1]))
+        text->len--;
+    const size_t end = text->len;
+    while (text->len > 0 && !is_separator(text->data[text->len - 1]))
+        text->len--;
+    return end > 0 ? fc_span(text->data + text->len, end - text->len) : *text;
+}
+
+/* Returns 0 if the text is not a number above 0 and up to PERIODS_MAX. */
+static double read_period_count(struct fc_span text)
+{
+    double number;
+    return fc_decimal_read(text, &number) && number > 0 && number <= PERIODS_MAX ? number : 0;
+}
+
+struct period {
+    const char *name; /* NULL if there is none */
+    double count;
+};
+
+/* Reads an ISO 8601 duration of one part, such as "P3M" or "PT1H", in either case. */
+static struct period read_duration(struct fc_span text)
+{
+    static const char *const dates[] = {"year", "month", "week", "day"};
+    static const char *const times[] = {"hour", "minute", "second"};
+    if (text.len < 3 || !fc_ascii_begins(text, "P"))
+        return (struct period){0};
+    const bool is_time = fc_ascii_begins(text, "PT");
+    const size_t prefix_len = is_time ? 2 : 1;
+    const char *letters = is_time ? "hms" : "ymwd";
+    const char *letter = strchr(letters, text.data[text.len - 1] | 0x20); /* in lower case */
+    const double count =
+        read_period_count(fc_span(text.data + prefix_len, text.len - prefix_len - 1));
+    if (!letter || count == 0)
+        return (struct period){0};
+    return (struct period){(is_time ? times : dates)[letter - letters], count};
+}
+
+/* Removes a final period from `*text`, with the number before it. */
+static struct period take_period(struct fc_span *text)
+{
+    struct fc_span rest = *text;
+    const struct fc_span word = take_last_word(&rest);
+    struct period period = read_duration(word);
+    const struct fc_code *term = period.name ? NULL : find_term(word);
+    if (fc_price_term_is_in(term, "period")) {
+        struct fc_span before = rest;
+        const double count = read_period_count(take_last_word(&before));
+        period = (struct period){term->code, count > 0 ? count : 1};
+        if (count > 0)
+            rest = before;
+    }
+    if (period.name)
+        *text = rest;
+    return period;
+}
+
+static bool is_preposition(struct fc_span word)
+{
+    static const char *const words[] = {"per", "pro", "par", "por", "je", "a",
+                                        "al",  "and", "und", "et",  NULL};
+    return fc_ascii_is_one_of(word, words);
+}
+
+/* Trims separators and one preposition from each end: "per user per" becomes "user". */
+static struct fc_span without_prepositions(struct fc_span text)
+{
+    struct fc_span rest = text;
+    if (is_preposition(take_last_word(&rest)))
+        text = rest;
+    while (text.len > 0 && is_separator(text.data[text.len - 1]))
+        text.len--;
+    while (text.len > 0 && is_separator(text.data[0]))
+        text = fc_span(text.data + 1, text.len - 1);
+    rest = text;
+    return is_preposition(fc_span_take(&rest, ' ')) ? rest : text;
+}
+
+/* Sets the term and the quantity from a text such as "user" or "100 GB". */
+static void read_counted(struct fc_price_unit_parts *parts)
+{
+    const struct fc_span text = parts->counted;
+    size_t digits = 0;
+    double number = 1;
+    while (digits < text.len && (fc_ascii_digit(text.data[digits]) || text.data[digits] == '.'))
+        digits++;
+    parts->term = find_term(text);
+    if (parts->term || text.len == 0)
+        return;
+    if (digits > 0 && fc_decimal_read(fc_span(text.data, digits), &number) && number > 0) {
+        parts->term = find_term(fc_span_from(text, digits));
+        parts->quantity = parts->term ? number : 1;
+    }
+}
+
+struct fc_price_unit_parts fc_price_unit_read(struct fc_span text)
+{
+    struct fc_price_unit_parts parts = {.quantity = 1};
+    const struct fc_code *whole_term = find_term(text);
+    if (fc_price_term_is_in(whole_term, "period"))
+        return (struct fc_price_unit_parts){
+            .period_text = text, .quantity = 1, .period = whole_term->code, .periods = 1};
+    if (fc_price_term_is_in(whole_term, "type"))
+        return (struct fc_price_unit_parts){.counted = text, .term = whole_term, .quantity = 1};
+
+    struct fc_span rest = text;
+    const struct period period = take_period(&rest);
+    parts.period = period.name;
+    parts.is_fractional = period.count > floor(period.count);
+    parts.counted = without_prepositions(parts.is_fractional ? text : rest);
+    if (parts.is_fractional)
+        return parts;
+    parts.periods = (uint32_t)period.count;
+    parts.period_text = fc_span_from(text, rest.len);
+    read_counted(&parts);
+    return parts;
+}
+
+/* -- comparing --------------------------------------------------------------------------------- */
+
+enum fc_price_unit fc_price_unit_comparable(const struct fc_price_unit_parts *parts)
+{
+    const bool is_plain = parts->counted.len == 0 || fc_price_term_is_in(parts->term, "item");
+    if (parts->quantity != 1)
+        return FC_PER_OTHER;
+    if (!parts->period)
+        return is_plain || fc_price_term_is_in(parts->term, "type") ? FC_PER_NOTHING : FC_PER_OTHER;
+    if (parts->periods != 1)
+        return FC_PER_OTHER;
+    const bool is_monthly = strcmp(parts->period, "month") == 0;
+    if (is_monthly && fc_price_term_is(parts->term, "GB"))
+        return FC_PER_GB_MONTH;
+    if (!is_plain)
+        return FC_PER_OTHER;
+    if (is_monthly)
+        return FC_PER_MONTH;
+    if (strcmp(parts->period, "hour") == 0)
+        return FC_PER_HOUR;
+    return strcmp(parts->period, "year") == 0 ? FC_PER_YEAR : FC_PER_OTHER;
+}
+
+enum fc_price_unit fc_price_unit_find(struct fc_span text)
+{
+    const struct fc_price_unit_parts parts = fc_price_unit_read(text);
+    return fc_price_unit_comparable(&parts);
+}
+
+double fc_price_unit_months(struct fc_span text)
+{
+    static const struct factor hours[] = {{"second", 1.0 / 3600},
+                                          {"minute", 1.0 / 60},
+                                          {"hour", 1},
+                                          {"day", 24},
+                                          {"week", 7 * 24},
+                                          {"month", FC_HOURS_PER_MONTH},
+                                          {"quarter", 3 * FC_HOURS_PER_MONTH},
+                                          {"year", 12 * FC_HOURS_PER_MONTH},
+                                          {0}};
+    const struct period period = take_period(&text);
+    if (!period.name || without_prepositions(text).len > 0)
+        return 0;
+    return period.count * factor_of(hours, period.name) / FC_HOURS_PER_MONTH;
+}
+
+uint32_t fc_price_whole_months(double months)
+{
+    /* Both 28 and 31 days are a month. */
+    const double shortest = 0.9, tolerance = 0.05, longest = 1e6;
+    return months < shortest ? 0 : (uint32_t)ceil(fmin(months, longest) - tolerance);
+}

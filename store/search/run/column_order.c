@@ -1,0 +1,246 @@
+/* The orders by a column: by modification date, price and monthly cost. */
+#include <stdlib.h>
+
+#include "store/index/analyser/filter_values.h"
+#include "store/search/parse/ranges.h"
+#include "store/search/read/dated_prices.h"
+#include "store/search/run/columns.h"
+#include "store/search/run/priv.h"
+
+/* The best documents seen so far: highest score first, then newest. Candidates are appended to the
+ * list, which is sorted and cut back to `wanted` whenever it fills up. */
+struct top_list {
+    /* The paging cursor: the last hit that the client has seen. Only documents that rank after it
+     * are listed. */
+    struct fc_ranked after;
+    struct fc_ranked *list; /* with capacity for twice `wanted` */
+    uint32_t wanted, count;
+    enum fc_column column;
+    uint32_t flip; /* XORed into values; all ones for ascending order */
+    /* Whether `wanted` documents have been found. If so, a new one must beat list[wanted - 1]. */
+    bool full;
+};
+
+struct page {
+    /* The page's best score and last document number. None of its documents ranks before this
+     * pair. */
+    struct fc_ranked bound;
+    struct fc_span row; /* already validated; may be empty */
+};
+
+/* Maps a value to a score, of which higher ones come first. Documents without a value come last in
+ * both directions. */
+static uint32_t score_of(const struct top_list *top, uint32_t value)
+{
+    return value ? value ^ top->flip : 0;
+}
+
+static bool is_before(struct fc_ranked a, struct fc_ranked b)
+{
+    return a.score != b.score ? a.score > b.score : a.doc > b.doc;
+}
+
+/* A qsort comparator that puts the best first. It also sorts struct page, whose first member is a
+ * struct fc_ranked. */
+static int compare_ranked(const void *a, const void *b)
+{
+    const struct fc_ranked *left = a, *right = b;
+    return is_before(*right, *left) - is_before(*left, *right);
+}
+
+static void trim_top_list(struct top_list *top)
+{
+    qsort(top->list, top->count, sizeof *top->list, compare_ranked);
+    top->full = top->count >= top->wanted;
+    if (top->full)
+        top->count = top->wanted;
+}
+
+/* Adds a document to the list if it ranks after the cursor and may be among the best. */
+static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
+{
+    const struct fc_ranked ranked = {score_of(top, value), doc};
+    if (!is_before(top->after, ranked) ||
+        (top->full && !is_before(ranked, top->list[top->wanted - 1])))
+        return;
+    top->list[top->count++] = ranked;
+    const uint32_t trim_at = top->full ? 2 * top->wanted : top->wanted;
+    if (top->count == trim_at)
+        trim_top_list(top);
+}
+
+/* Returns the highest score in the page that can still rank after the paging cursor. All of the
+ * page's documents are examined, whether they match or not, so the result is an upper bound. */
+static uint32_t best_score(const struct top_list *top, uint32_t page, const uint8_t *values)
+{
+    uint32_t best = 0, limit = top->after.score;
+    /* Among documents with the cursor's score, only those with lower numbers follow it. A page that
+     * has no lower numbers can therefore only contribute lower scores. */
+    if (limit > 0 && page * FC_COLUMN_PAGE >= top->after.doc)
+        limit--;
+    for (size_t i = 0; values && i < FC_COLUMN_PAGE; i++) {
+        uint32_t score = score_of(top, fc_get_be32(values + 4 * i));
+        if (__builtin_expect(score > best && score <= limit, 0))
+            best = score;
+    }
+    return best;
+}
+
+/* Considers those of `docs` that lie in the page, newest first. */
+static void consider_page(struct top_list *top, const struct fc_docs *docs, const struct page *page)
+{
+    /* `bound.doc` is the page's last document number, so `first` is its first. */
+    uint32_t list[FC_COLUMN_PAGE], first = page->bound.doc + 1 - FC_COLUMN_PAGE;
+    uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+    const uint8_t *values = fc_column_page_values(page->row, scratch);
+    for (size_t i = fc_docs_up(docs, first, list, FC_COLUMN_PAGE); i-- > 0;) {
+        if (list[i] > page->bound.doc)
+            continue;
+        const size_t slot = list[i] - first;
+        consider_doc(top, list[i], values ? fc_get_be32(values + 4 * slot) : 0);
+    }
+}
+
+/* Considers the documents whose values are stored in pages. The first loop computes each page's
+ * bound. The second visits the pages best first, until none can improve the list.
+ * `run->merged_count` is the number of chunks in the index. */
+static enum fc_err consider_merged(struct fc_search_run *run, struct top_list *top,
+                                   const struct fc_docs *docs)
+{
+    const size_t pages_per_chunk =
+        FC_DOCS_CHUNK / FC_COLUMN_PAGE + 2; /* partial ones at both ends */
+    size_t count = 0, cap = run->merged_count * pages_per_chunk + 1;
+    struct page *pages = malloc(cap * sizeof *pages);
+    enum fc_err err = pages ? FC_OK : FC_E_NOMEM;
+    for (uint32_t page = 0; err == FC_OK && count < cap && fc_column_next_page(docs, &page);
+         page++) {
+        uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+        struct fc_span row;
+        const uint8_t *values;
+        if (top->after.score == 0 && page * FC_COLUMN_PAGE >= top->after.doc)
+            break; /* all remaining documents precede the cursor */
+        err = fc_column_read_page(run, top->column, page, &row, scratch, &values);
+        if (err == FC_OK)
+            pages[count++] = (struct page){
+                {best_score(top, page, values), (page + 1) * FC_COLUMN_PAGE - 1}, row};
+    }
+
+    if (err == FC_OK)
+        qsort(pages, count, sizeof *pages, compare_ranked);
+    for (size_t i = 0; err == FC_OK && i < count; i++) {
+        if (top->full && is_before(top->list[top->wanted - 1], pages[i].bound))
+            break;
+        consider_page(top, docs, &pages[i]);
+    }
+    free(pages);
+    return err;
+}
+
+/* Chooses the column to sort by. After a filter such as "<10EUR/month", all hits have a price in
+ * that currency and unit, so that unit's column is used. */
+static enum fc_column sort_column(struct fc_search_run *run)
+{
+    const struct fc_query *query = run->query;
+    if (query->sort == FC_QUERY_MODIFIED_UP || query->sort == FC_QUERY_MODIFIED_DOWN)
+        return FC_COLUMN_MODIFIED_AT;
+    if (query->sort == FC_QUERY_MONTHLY_UP || query->sort == FC_QUERY_MONTHLY_DOWN)
+        return FC_COLUMN_MONTHLY;
+    for (uint16_t i = 0; i < query->clause_count; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        const struct fc_query_term *term = &query->terms[clause->first];
+        struct fc_price_range range;
+        if (clause->count == 1 && !clause->negated && term->field == FC_QUERY_PRICE &&
+            fc_range_price_read(fc_run_value(run, term), &range) && range.unit != FC_PER_NOTHING)
+            return fc_column_of_unit(range.unit);
+    }
+    return FC_COLUMN_PRICE_ORDER;
+}
+
+/* Considers the documents whose price today is not the stored one, and removes them from `docs`. */
+static enum fc_err consider_dated(struct fc_search_run *run, struct top_list *top,
+                                  struct fc_docs *docs)
+{
+    const struct fc_dated_prices *dated;
+    const enum fc_err err = fc_dated_prices_get(run, &dated);
+    if (err != FC_OK)
+        return err;
+    for (size_t i = 0; i < dated->count; i++) {
+        const struct fc_dated_price *price = &dated->items[i];
+        if (fc_docs_has(docs, price->doc))
+            consider_doc(top, price->doc, price->values.columns[top->column - FC_COLUMN_PRICE]);
+        fc_docs_remove(docs, price->doc);
+    }
+
+    /* The others have no price, so only the newest can be listed. */
+    struct fc_docs *unpriced = fc_docs_and_of(docs, dated->docs);
+    uint32_t *list = malloc(top->wanted * sizeof *list);
+    const uint32_t below = top->after.score == 0 ? top->after.doc : UINT32_MAX;
+    const size_t count = unpriced && list ? fc_docs_down(unpriced, below, list, top->wanted) : 0;
+    for (size_t i = 0; i < count; i++)
+        consider_doc(top, list[i], 0);
+    fc_docs_minus(docs, dated->docs);
+    const bool is_complete = unpriced && list;
+    fc_docs_destroy(unpriced);
+    free(list);
+    return is_complete ? FC_OK : FC_E_NOMEM;
+}
+
+/* Considers all of `docs`, and changes that set. */
+static enum fc_err consider_all(struct fc_search_run *run, struct top_list *top,
+                                struct fc_docs *docs)
+{
+    enum fc_err err = fc_is_price_column(top->column) ? consider_dated(run, top, docs) : FC_OK;
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        const struct fc_unmerged *pending = &run->pending[i];
+        if (fc_docs_has(docs, pending->doc))
+            consider_doc(top, pending->doc, fc_column_pending_value(pending, top->column));
+        fc_docs_remove(docs, pending->doc);
+    }
+    if (err == FC_OK)
+        err = consider_merged(run, top, docs);
+    trim_top_list(top);
+    return err;
+}
+
+/* Monthly costs have 31 bits, so the highest bit of a score can say that the offer is current. */
+static enum fc_err consider_current_first(struct fc_search_run *run, struct top_list *top,
+                                          struct fc_docs *docs)
+{
+    const uint32_t current = 1U << 31;
+    struct fc_docs *outdated = fc_docs_create();
+    enum fc_err err = outdated ? fc_run_outdated(run, docs, outdated) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        fc_docs_minus(docs, outdated);
+        top->flip |= current;
+        err = consider_all(run, top, docs);
+    }
+    top->flip &= ~current;
+    if (err == FC_OK && !(top->full && top->list[top->wanted - 1].score >= current))
+        err = consider_all(run, top, outdated);
+    fc_docs_destroy(outdated);
+    return err;
+}
+
+/* Lists the first `wanted` matches that follow the cursor `after`. `list` must have capacity for
+ * twice as many. */
+enum fc_err fc_run_by_column(struct fc_search_run *run, struct fc_ranked after, uint32_t wanted,
+                             struct fc_ranked *list, uint32_t *count)
+{
+    const enum fc_query_sort sort = run->query->sort;
+    const bool ascends =
+        sort == FC_QUERY_MODIFIED_UP || sort == FC_QUERY_PRICE_UP || sort == FC_QUERY_MONTHLY_UP;
+    struct top_list top = {.after = after,
+                           .list = list,
+                           .wanted = wanted,
+                           .column = sort_column(run),
+                           .flip = ascends ? UINT32_MAX : 0};
+    struct fc_docs *docs = fc_docs_copy(run->found);
+    if (!docs)
+        return FC_E_NOMEM;
+    const enum fc_err err = top.column == FC_COLUMN_MONTHLY
+                                ? consider_current_first(run, &top, docs)
+                                : consider_all(run, &top, docs);
+    *count = top.count;
+    fc_docs_destroy(docs);
+    return err;
+}
