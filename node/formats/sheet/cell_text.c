@@ -2,7 +2,7 @@
 
 #include <strings.h>
 
-#include "node/formats/sheet/service.h"
+#include "node/formats/sheet/plan.h"
 #include "node/formats/table/workbook.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
@@ -214,6 +214,11 @@ const char *fc_sheet_render_cell(struct fc_sheet_model *model, const struct fc_s
     struct fc_buf text = {0};
     if (!node)
         return "";
+    /* A plan that needs more than the four columns is shown whole under "Price". */
+    if (field->via == fc_sheet_fields[FC_COL_PRICE].via && !fc_sheet_plan_fits_columns(model, node))
+        return id == FC_COL_PRICE
+                   ? normalised(model, fc_span_str(fc_sheet_plan_text(model, node, false)))
+                   : "";
     if (id == FC_COL_PRICE && fc_sheet_has_conditions(fc_sheet_conditions_of(node)))
         return fc_sheet_with_conditions(model, fc_sheet_amount_of(node),
                                         fc_sheet_conditions_of(node));
@@ -299,13 +304,15 @@ const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
     const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
     struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
     const struct fc_sheet_statement *plan = fc_sheet_main_plan(model->subject);
-    model->main_plan = plan ? plan->node : NULL;
+    if (plan)
+        plan->node->has_price_column = true;
 
     add_cell(&renderer, FC_COL_TYPE, "", kinds[kind]);
     /* The licence and the files' fields are rendered further down. The token is added by the
-     * export. */
+     * export, and the minimum term is part of the price's text. */
     for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++) {
-        if (field == FC_COL_LICENCE || field == FC_COL_TOKEN || fc_sheet_is_file_field(field))
+        if (field == FC_COL_LICENCE || field == FC_COL_MIN_TERM || field == FC_COL_TOKEN ||
+            fc_sheet_is_file_field(field))
             continue;
         if (kind == FC_SHEET_SERVICE || !fc_sheet_is_service_field(field))
             render_field(&renderer, model->subject, field);

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "node/formats/sheet/durations.h"
 #include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
@@ -71,6 +72,18 @@ static bool read_price_terms(enum fc_sheet_field_id field, struct fc_span part,
     return field != FC_COL_SETUP_FEE || strcmp(note->unit, FC_SERVICE_ONCE) == 0;
 }
 
+/* Reads a minimum term, or a country as in "in Finland". */
+static bool read_plan_condition(struct fc_span part, struct fc_sheet_note *note)
+{
+    if (!note->min_term[0] && fc_sheet_read_term(part, note->min_term))
+        return true;
+    if (note->country || fc_sheet_from_first_sign(part).len > 0 ||
+        !fc_price_word_is(fc_span_take(&part, ' '), "in"))
+        return false;
+    note->country = fc_sheet_find_country(part);
+    return note->country != NULL;
+}
+
 struct fc_sheet_note fc_sheet_note_read(enum fc_sheet_field_id field, struct fc_span text)
 {
     struct fc_sheet_note note = {0};
@@ -86,6 +99,8 @@ struct fc_sheet_note fc_sheet_note_read(enum fc_sheet_field_id field, struct fc_
             names_value_type(fc_sheet_fields[field].type, part))
             continue;
         struct fc_sheet_note extended = note;
+        if (field == FC_COL_PRICE && read_plan_condition(part, &note))
+            continue;
         if (read_price_terms(field, part, &extended))
             note = extended;
         else if (!is_language(part))
@@ -117,6 +132,10 @@ struct fc_sheet_note fc_sheet_note_of_heading(const char *heading, const struct 
         text.len--;
     const struct fc_span name = meaning->suffix_at ? fc_span_head(text, meaning->suffix_at) : text;
     struct fc_sheet_note note = fc_sheet_note_read(meaning->field, fc_span_from(text, name.len));
+    if (meaning->period && note.unit[0] && strcmp(note.unit, meaning->period) != 0)
+        set_remark(&note, fc_span_str(note.unit));
+    else if (meaning->period)
+        (void)snprintf(note.unit, sizeof note.unit, "%s", meaning->period);
     struct fc_span bare = fc_ascii_strip(name);
     while (bare.len > 0 && strchr(" *([-", bare.data[bare.len - 1]))
         bare.len--;

@@ -11,6 +11,8 @@ struct fc_sheet_note {
     char currency[4];          /* may be "" */
     char unit[FC_LOCAL_BYTES]; /* in its standard form; may be "" */
     enum fc_sheet_tax tax;
+    char min_term[FC_LOCAL_BYTES]; /* of a price, in its standard form; may be "" */
+    const char *country;           /* in which a price applies; a static code, or NULL */
     /* The first part that is none of these, nor a language or "optional"; or "". It may change the
      * column's meaning, as "planned" does. */
     char remark[FC_LOCAL_BYTES];

@@ -139,7 +139,9 @@ const char *fc_sheet_parse_date_or_number(struct fc_sheet_reading *reading,
         return fc_sheet_copy_text(&reading->model, fc_span_str(values[0]));
 
     unsigned required = required_convention(reading, cell, is_date);
-    if (required)
+    /* The numbers within a plan were no evidence for the column's convention. */
+    const bool is_in_plan = !is_date && strcmp(text, cell->text) != 0 && !reading->options->decimal;
+    if (required && (!is_in_plan || valid == BOTH_CONVENTIONS))
         valid &= required;
     if (valid == 0 && is_date)
         fc_sheet_report(reading, cell, "invalid_date", false,
@@ -148,8 +150,7 @@ const char *fc_sheet_parse_date_or_number(struct fc_sheet_reading *reading,
         fc_sheet_report(reading, cell, "invalid_number", false,
                         "\"%.60s\" is not a valid number: write it like %s", text,
                         field == FC_COL_SIZE ? "1500000 or 1.5 MB"
-                                             : "12.50, 0, 250 EUR/month or \"on request\"; a sum "
-                                               "of prices goes in \"Other plans\"");
+                                             : "12.50, 0, 250 EUR/month or \"on request\"");
     else if (valid == BOTH_CONVENTIONS && strcmp(values[0], values[1]) != 0)
         fc_sheet_report(reading, cell, is_date ? "ambiguous_date" : "ambiguous_number", false,
                         "\"%s\" is ambiguous: it can mean %s or %s. Write it %s", text, values[0],

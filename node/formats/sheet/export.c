@@ -146,11 +146,17 @@ static int compare_keys(const void *a, const void *b, void *cells)
     return strcmp(keys + *(const size_t *)a, keys + *(const size_t *)b);
 }
 
+/* The minimum term has a later number than the columns that it stands with. */
+static int position_of(enum fc_sheet_field_id field)
+{
+    return field == FC_COL_MIN_TERM ? (2 * FC_COL_SETUP_FEE) + 1 : 2 * (int)field;
+}
+
 static int compare_slots(const void *a, const void *b, void *slots)
 {
     const struct fc_sheet_slot *left = (struct fc_sheet_slot *)slots + *(const uint16_t *)a;
     const struct fc_sheet_slot *right = (struct fc_sheet_slot *)slots + *(const uint16_t *)b;
-    return left->field != right->field ? (int)left->field - (int)right->field
+    return left->field != right->field ? position_of(left->field) - position_of(right->field)
                                        : strcasecmp(left->language, right->language);
 }
 

@@ -174,5 +174,6 @@ const struct fc_sheet_field fc_sheet_fields[FC_COLS] = {
     [FC_COL_VALID_FROM] = {{SCHEMA "validFrom", " validFrom "}, FC_VALUE_DATE},
     [FC_COL_VALID_UNTIL] = {{SCHEMA "validThrough", " validThrough validUntil expires "},
                             FC_VALUE_DATE},
+    [FC_COL_MIN_TERM] = {{SCHEMA "eligibleDuration"}, FC_VALUE_NOTE},
     [FC_COL_TOKEN] = {{""}, FC_VALUE_PLAIN},
 };

@@ -66,6 +66,7 @@ enum fc_sheet_field_id {
     FC_COL_STATUS,
     FC_COL_VALID_FROM,
     FC_COL_VALID_UNTIL,
+    FC_COL_MIN_TERM, /* of the plans under "Price". Exports show it there, so it is only read. */
     /* Not a property. An export writes a token here, with which an import detects that the entry
      * has changed since (row_token.c). */
     FC_COL_TOKEN,
@@ -130,13 +131,13 @@ static inline bool fc_sheet_is_file_field(enum fc_sheet_field_id id)
  * less when the importer guesses a sheet's layout and date format. */
 static inline bool fc_sheet_is_buyers_field(enum fc_sheet_field_id id)
 {
-    return id >= FC_COL_PRICE_UNIT && id <= FC_COL_VALID_UNTIL;
+    return id >= FC_COL_PRICE_UNIT && id < FC_COL_TOKEN;
 }
 
 /* Whether buyers rely on the field: it is the price, its currency, or one of the buyers' fields. */
 static inline bool fc_sheet_makes_promise(enum fc_sheet_field_id id)
 {
-    return id >= FC_COL_PRICE && id <= FC_COL_VALID_UNTIL;
+    return id >= FC_COL_PRICE && id < FC_COL_TOKEN;
 }
 
 /* The buyers' fields that datasets and APIs do not have. */

@@ -3,7 +3,7 @@
 #include <pthread.h>
 #include <stdio.h>
 
-#include "node/formats/sheet/price_words.h"
+#include "node/formats/sheet/service.h"
 #include "node/formats/table/workbook.h"
 #include "store/rdf/graph/rdf.h"
 #include "store/util/ascii.h"
@@ -150,13 +150,15 @@ static bool is_plain_tag(const char *tag)
     return code && fc_rdf_language_ok(fc_span_str(tag));
 }
 
-/* Whether the text is a tax word, perhaps before brackets: the end of "Prix HT (€/mois)". */
-static bool is_tax_suffix(const char *text)
+/* Whether the text before any brackets is a unit or a tax word: the end of "Price per month" or of
+ * "Prix HT (€/mois)". */
+static bool is_price_suffix(const char *text)
 {
-    char words[FC_PRICE_TEXT_BYTES];
+    char words[FC_PRICE_TEXT_BYTES], unit[FC_LOCAL_BYTES];
     const struct fc_span before = fc_ascii_strip(fc_span(text, strcspn(text, "([")));
     (void)snprintf(words, sizeof words, "%.*s", (int)before.len, before.data);
-    return fc_price_words_take_tax(words) != FC_SHEET_TAX_UNSTATED && !words[0];
+    const bool has_tax = fc_price_words_take_tax(words) != FC_SHEET_TAX_UNSTATED;
+    return words[0] ? fc_sheet_normalise_unit(fc_span_str(words), unit) : has_tax;
 }
 
 /* Reads what follows a name: "(de)", "_de", "@de", "(German)", "(MB)" or the 2 of "Keyword 2".
@@ -169,8 +171,8 @@ static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *hea
     (void)snprintf(text, sizeof text, "%.*s", (int)suffix.len, suffix.data);
     const struct fc_code *language = fc_code_find(FC_CODES_LANGUAGE, suffix);
     /* The suffix is, in this order: a language tag, a language's name, any other note in brackets,
-     * a price's tax word, or a number. Only text has a language, and only a list may be spread over
-     * numbered columns. */
+     * a price's unit or tax word, or a number. Only text has a language, and only a list may be
+     * spread over numbered columns. */
     if (field->type == FC_VALUE_TEXT &&
         (is_plain_tag(text) || (mark == '@' && fc_rdf_language_ok(suffix)))) {
         for (size_t i = 0; text[i] && text[i] != '-'; i++)
@@ -180,7 +182,7 @@ static bool read_suffix(char mark, struct fc_span suffix, struct fc_heading *hea
         (void)snprintf(heading->tag, sizeof heading->tag, "%s", language->code);
     } else if (bracket) {
         memcpy(heading->note, text, strlen(text) + 1);
-    } else if (field->type == FC_VALUE_PRICE && is_tax_suffix(text)) {
+    } else if (field->type == FC_VALUE_PRICE && is_price_suffix(text)) {
         heading->synonym = true;
     } else {
         return field->list && text[0] && !text[strspn(text, "0123456789")];
@@ -218,6 +220,39 @@ static bool find_with_note(const char *text, struct fc_heading *heading)
            find_with_suffix(text, find_name, heading) && heading->field != full_match.field;
 }
 
+/* Returns the period that a word such as "Monthly", or the "Monats" of "Monatspreis", names. */
+static const char *period_of_prefix(struct fc_span word)
+{
+    static const char *const periods[] = {"hour", "day", "month", "year", NULL};
+    static const char *const joints[] = {"", "s", "es"};
+    char unit[FC_LOCAL_BYTES];
+    for (size_t i = 0; i < sizeof joints / sizeof joints[0]; i++) {
+        if (word.len < 3 + strlen(joints[i]) || !fc_span_ends(word, joints[i]) ||
+            !fc_sheet_normalise_unit(fc_span(word.data, word.len - strlen(joints[i])), unit))
+            continue;
+        const int at = fc_span_index(fc_span_str(unit), periods);
+        return at >= 0 ? periods[at] : NULL;
+    }
+    return NULL;
+}
+
+static bool find_with_period(const char *text, struct fc_heading *heading)
+{
+    for (size_t at = 1; text[at - 1] && text[at - 1] != ' ' && text[at]; at++) {
+        const char *period = period_of_prefix(fc_span(text, at));
+        if (!period ||
+            !(find_name(fc_span_str(text + at), heading) ||
+              find_with_suffix(text + at, find_name, heading)) ||
+            heading->field != FC_COL_PRICE)
+            continue;
+        heading->period = period;
+        heading->synonym = true;
+        heading->suffix_at += heading->suffix_at > 0 ? at : 0;
+        return true;
+    }
+    return false;
+}
+
 bool fc_heading_find(const char *text, struct fc_heading *heading)
 {
     if (strlen(text) > FC_HEADING_BYTES || fc_cell_is_error(fc_span_str(text)))
@@ -228,7 +263,7 @@ bool fc_heading_find(const char *text, struct fc_heading *heading)
     return find_with_note(text, heading) || find_name(fc_span_str(text), heading) ||
            find_with_suffix(text, find_name, heading) ||
            find_with_suffix(text, find_name_without_fillers, heading) ||
-           find_name_without_fillers(fc_span_str(text), heading);
+           find_name_without_fillers(fc_span_str(text), heading) || find_with_period(text, heading);
 }
 
 bool fc_heading_is_known(const char *text)

@@ -13,7 +13,8 @@ struct fc_heading {
     uint32_t languages; /* bit i is set if the heading exists in the language with index i */
     char tag[FC_HEADING_NOTE_BYTES];  /* the language of its text: "de" in "Title (de)"; or "" */
     char note[FC_HEADING_NOTE_BYTES]; /* anything else in brackets, such as a unit */
-    size_t suffix_at; /* where the text after its name starts, or 0 if there is none */
+    size_t suffix_at;   /* where the text after its name starts, or 0 if there is none */
+    const char *period; /* before the name of a price, as in "Monthly price"; static, or NULL */
 };
 
 /* Parses a column heading. Returns false if it is not recognised. */

@@ -78,6 +78,16 @@ static bool assign_slot(struct fc_sheet_reading *reading, struct fc_sheet_column
     return true;
 }
 
+/* Whether two price columns are for different plans, as an hourly and a monthly one are. */
+static bool is_other_plan(const struct fc_sheet_column *a, const struct fc_sheet_column *b)
+{
+    return a->meaning.field == FC_COL_PRICE &&
+           (strcmp(a->note.unit, b->note.unit) != 0 ||
+            strcmp(a->note.min_term, b->note.min_term) != 0 ||
+            strcmp(a->note.currency, b->note.currency) != 0 || a->note.country != b->note.country ||
+            a->note.tax != b->note.tax);
+}
+
 /* If several columns have the same meaning and their field is not a list, only one is imported. The
  * template's heading ("Title") is preferred to a synonym ("Name"), and otherwise the first column
  * wins. Columns with exactly the same heading are all imported, so that any difference between
@@ -97,7 +107,7 @@ static void drop_duplicates(struct fc_sheet_reading *reading, struct fc_sheet_la
     for (struct fc_sheet_column *column = layout->columns; column < end; column++) {
         const struct fc_sheet_column *other = column->is_imported ? chosen[column->slot] : NULL;
         if (!other || fc_sheet_fields[column->meaning.field].list ||
-            strcmp(other->heading, column->heading) == 0)
+            strcmp(other->heading, column->heading) == 0 || is_other_plan(column, other))
             continue;
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
         column->is_imported = false;

@@ -24,6 +24,7 @@ struct fc_sheet_node {
     uint32_t number;                  /* unique; used in a blank node's label */
     uint32_t references;              /* links to it in the document as it was loaded */
     bool reached;                     /* the last traversal found it, so it is written */
+    bool has_price_column;            /* it is a plan that "Other plans" does not list */
     bool detached;                    /* it was unreachable when loaded, and is kept regardless */
 };
 
@@ -44,7 +45,7 @@ struct fc_sheet_model {
     struct fc_sheet_node *subject;   /* the offer itself */
     struct fc_sheet_node *nodes;     /* the list of all nodes */
     struct fc_sheet_node spare;      /* returned in place of a node that cannot be allocated */
-    /* The price plan that is shown under "Price" rather than "Other plans", or NULL. */
+    /* The plan under "Price", whose currency is the default for the others; or NULL. */
     const struct fc_sheet_node *main_plan;
     uint32_t node_count;
     enum fc_sheet_origin origin;

@@ -2,12 +2,20 @@
 
 #include "node/formats/sheet/service.h"
 
+/* Two price columns are two plans, even if they have the same number. */
+static bool is_other_price(const struct fc_sheet_cell *a, const struct fc_sheet_cell *b)
+{
+    return a->row == b->row && a->column && a->column != b->column &&
+           a->column->meaning.field == FC_COL_PRICE;
+}
+
 /* Appends a copy of the cell to a list, unless the list already has an equal one. */
 static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **list,
                         struct fc_sheet_cell cell)
 {
     for (; *list; list = &(*list)->next)
-        if (strcmp((*list)->text, cell.text) == 0 && strcmp((*list)->link, cell.link) == 0)
+        if (strcmp((*list)->text, cell.text) == 0 && strcmp((*list)->link, cell.link) == 0 &&
+            !is_other_price(*list, &cell))
             return;
     *list = fc_sheet_alloc(model, sizeof cell);
     if (*list)

@@ -14,6 +14,7 @@
 
 #include "node/formats/sheet/offer_cells.h"
 #include "node/formats/sheet/offer_price.h"
+#include "node/formats/sheet/price_cells.h"
 #include "node/formats/sheet/service.h"
 #include "node/formats/sheet/unread_columns.h"
 #include "store/model/document/text.h"
@@ -289,6 +290,19 @@ static void check_currency(struct fc_sheet_reading *reading)
                         "250 EUR/month");
 }
 
+/* The minimum term is part of the plans under "Price", so it needs one. */
+static void check_term(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_cell *term =
+        fc_sheet_cells_of(reading, &reading->merged, FC_COL_MIN_TERM);
+    if (term && strpbrk(term->text, "123456789"))
+        fc_sheet_report(
+            reading, term, "missing_value", true,
+            "the minimum term is not imported, because the row has nothing under "
+            "\"Price\": add a price, or write a plan like 18 EUR/month (minimum term 12 "
+            "months)");
+}
+
 /* Warns if a new service has only one of the registered office and the headquarters. People often
  * assume that one implies the other. */
 static void check_offices(struct fc_sheet_reading *reading)
@@ -303,12 +317,45 @@ static void check_offices(struct fc_sheet_reading *reading)
                         "\"Registered office\" and \"Headquarters\"");
 }
 
+static bool has_hidden_prices(const struct fc_sheet_node *subject)
+{
+    for (const struct fc_sheet_statement *plan =
+             fc_sheet_first_link(subject, fc_sheet_fields[FC_COL_PRICE].via);
+         plan; plan = fc_sheet_find_link(plan->next, plan->predicate))
+        for (const struct fc_sheet_statement *each = plan->node->first; each; each = each->next)
+            if (!fc_sheet_amount_of(plan->node)[0] &&
+                fc_sheet_has_predicate(each, " priceSpecification ") &&
+                !fc_sheet_render_fee(each->node)[0])
+                return true;
+    return false;
+}
+
+static void warn_of_hidden_prices(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    if (price)
+        fc_sheet_report(reading, price, "unclear_value", true,
+                        "the offer has prices that a sheet cannot show, and they stay beside this "
+                        "one: to replace them, change its document and publish that");
+}
+
 /* Applies the price's columns to the main plan, and then the column "Other plans". */
 static void patch_plans(struct fc_sheet_reading *reading)
 {
     const int slot = fc_sheet_slot_of(reading, FC_COL_PLANS);
-    patch_nested(reading, fc_sheet_fields[FC_COL_PRICE].via);
-    check_currency(reading);
+    const struct fc_sheet_property *via = fc_sheet_fields[FC_COL_PRICE].via;
+    struct fc_sheet_statement *main_plan = find_closest_link(reading, via);
+    const size_t changes_before = reading->change_count;
+    const bool had_hidden_prices = has_hidden_prices(reading->model.subject);
+    if (fc_sheet_prices_are_plans(reading, main_plan)) {
+        fc_sheet_apply_price_cells(reading, main_plan);
+    } else {
+        patch_nested(reading, via);
+        check_currency(reading);
+        check_term(reading);
+    }
+    if (had_hidden_prices && reading->change_count > changes_before)
+        warn_of_hidden_prices(reading);
     if (slot >= 0 && reading->merged.has_column[slot])
         fc_sheet_apply_cells(reading, reading->model.subject, &reading->slots[slot],
                              reading->merged.cells[slot]);
@@ -331,7 +378,8 @@ static bool takes_default_publisher(struct fc_sheet_reading *reading)
 static bool is_plain_field(enum fc_sheet_field_id field)
 {
     return !fc_sheet_fields[field].via && !fc_sheet_is_file_field(field) && field != FC_COL_TYPE &&
-           field != FC_COL_LICENCE && field != FC_COL_PLANS && field != FC_COL_TOKEN;
+           field != FC_COL_LICENCE && field != FC_COL_PLANS && field != FC_COL_MIN_TERM &&
+           field != FC_COL_TOKEN;
 }
 
 static void patch_subject(struct fc_sheet_reading *reading)

@@ -38,6 +38,11 @@ static void warn_of_unclear_format(struct fc_sheet_reading *reading,
                         shown);
 }
 
+static bool is_first_price(const struct fc_sheet_node *node)
+{
+    return !fc_sheet_amount_of(node)[0];
+}
+
 /* Supplies the default for the column "Currency". `field` is the price or the set-up fee. The
  * currency is taken from that cell's text ("12 €"), else from its number format, else from its
  * heading ("Price (EUR)"). `earlier_currency` holds what the previous call found, or "", and is
@@ -59,9 +64,9 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     if (!currency_cell && !currency[0])
         memcpy(currency, format_of(reading, price).currency, sizeof currency);
 
-    /* The currency of "Price (EUR/month)" counts only for a new offer; supply_unit says why. */
+    /* The currency of "Price (EUR/month)" counts only for a new price; supply_unit says why. */
     const struct fc_sheet_note *note = &price->column->note;
-    if (!currency[0] && (reading->is_new || !note->unit[0]))
+    if (!currency[0] && (is_first_price(node) || !note->unit[0]))
         memcpy(currency, note->currency, sizeof currency);
     if (!currency[0]) {
         if (!currency_cell)
@@ -83,11 +88,11 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
 /* Returns the standard form of a unit, written to `out`, or `text` if the unit is unknown. */
 static const char *standard_unit(const char *text, char out[FC_LOCAL_BYTES])
 {
-    return fc_sheet_normalise_unit(fc_span_str(text), out) ? out : text;
+    return fc_sheet_normalise_counted_unit(fc_span_str(text), out) ? out : text;
 }
 
 /* Takes the price's unit from its text ("250 €/month"), else from the cell's format, else from the
- * heading ("Price (EUR/month)"). The heading counts only for a new offer: earlier releases ignored
+ * heading ("Price (EUR/month)"). The heading counts only for a new price: earlier releases ignored
  * it, and the offers that they imported must not change. */
 static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
 {
@@ -104,7 +109,7 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
     const char *unit = parts.unit;
     if (!unit[0] && !unit_cell)
         unit = format.unit;
-    if (!unit[0] && !unit_cell && reading->is_new)
+    if (!unit[0] && !unit_cell && is_first_price(node))
         unit = price->column->note.unit;
     if (!unit[0])
         return;
@@ -120,6 +125,7 @@ void fc_sheet_prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_no
 {
     char currency[4] = "";
     reading->model.main_plan = node;
+    node->has_price_column = true;
     supply_currency(reading, node, FC_COL_PRICE, currency);
     supply_currency(reading, node, FC_COL_SETUP_FEE, currency);
     supply_unit(reading, node);

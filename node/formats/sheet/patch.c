@@ -31,14 +31,6 @@ struct patch {
     bool filled; /* the cells have a value */
 };
 
-int fc_sheet_slot_of(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field)
-{
-    for (size_t i = 0; i < reading->slot_count; i++)
-        if (reading->slots[i].field == field)
-            return (int)i;
-    return -1;
-}
-
 struct fc_sheet_cell *fc_sheet_cells_of(const struct fc_sheet_reading *reading,
                                         const struct fc_sheet_row *row,
                                         enum fc_sheet_field_id field)
@@ -227,9 +219,8 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_item *
     return value;
 }
 
-/* Reports an error and returns false if the cell holds a formula's error, or text that an export
- * shortened. Such text is very long, and ends with FC_SHEET_CUT_MARK. */
-static bool check_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
+/* Text that an export shortened is very long, and ends with FC_SHEET_CUT_MARK. */
+bool fc_sheet_check_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
 {
     size_t len = strlen(cell->text), mark_len = strlen(FC_SHEET_CUT_MARK);
     if (cell->kind == FC_CELL_ERROR)
@@ -280,7 +271,7 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
     struct fc_sheet_reading *reading = patch->reading;
     const struct value *previous = NULL;
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next)
-        if (!check_readable(reading, cell))
+        if (!fc_sheet_check_readable(reading, cell))
             return false;
     for (const struct fc_sheet_item *item = fc_sheet_list_items(reading, patch->field, cells); item;
          item = item->next) {

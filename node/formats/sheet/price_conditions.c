@@ -85,3 +85,9 @@ const char *fc_sheet_with_conditions(struct fc_sheet_model *model, const char *c
                   taxes[conditions.tax]);
     return fc_sheet_adopt_buf(model, &text);
 }
+
+const char *fc_sheet_render_fee(const struct fc_sheet_node *node)
+{
+    return fc_sheet_is_once(fc_sheet_property_text(node, " unitText ")) ? fc_sheet_amount_of(node)
+                                                                        : "";
+}

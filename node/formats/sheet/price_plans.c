@@ -1,14 +1,12 @@
-/* Parses set-up fees, and price plans such as "Pro: 500 EUR/month + 100 EUR once". A plan is a
- * schema:Offer with a price, and its fee is a price specification of that offer.
+/* Parses the items of the columns for prices. A plan is a schema:Offer with a price, and its fee is
+ * a price specification of that offer.
  *
  * One plan, the main plan, has its own columns ("Price", "Currency" and so on), which show no name.
- * All others are listed by name in the column "Other plans". */
+ * All others are listed in the column "Other plans", as plan.h describes. */
 #include "node/formats/sheet/partial_match.h"
-#include "node/formats/sheet/service.h"
+#include "node/formats/sheet/plan.h"
+#include "node/formats/sheet/site_text.h"
 #include "store/rdf/graph/names.h"
-#include "store/util/ascii.h"
-
-enum { NAME_COLONS = 3 }; /* after which a plan's price is looked for */
 
 /* Whether an item starts with "NAME:". */
 static bool has_plan_name(const char *item, struct fc_span name)
@@ -52,53 +50,19 @@ bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_she
 static bool is_unit(struct fc_span text)
 {
     char unit[FC_LOCAL_BYTES];
-    return fc_sheet_normalise_unit(text, unit);
+    return fc_sheet_normalise_counted_unit(text, unit);
 }
 
 bool fc_sheet_parse_unit(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
                          struct fc_span *remainder)
 {
     char unit[FC_LOCAL_BYTES];
-    if (fc_sheet_normalise_unit(fc_span_str(item->text), unit))
+    if (fc_sheet_normalise_counted_unit(fc_span_str(item->text), unit))
         *value =
             fc_sheet_literal(fc_sheet_copy_text(&item->reading->model, fc_span_str(unit)), "", "");
     else
         *remainder = fc_sheet_remainder(fc_span_str(item->text), is_unit);
     return true;
-}
-
-/* Returns the standard form of a plan's unit. For an unknown one, it warns and returns the text. */
-static const char *read_plan_unit(const struct fc_sheet_item *item, const char *text)
-{
-    char unit[FC_LOCAL_BYTES];
-    const bool is_known = fc_sheet_normalise_unit(fc_span_str(text), unit);
-    if (!is_known)
-        fc_sheet_report(item->reading, item->cell, "unclear_value", true,
-                        "\"%.80s\" is not a known unit, and is kept as text: " FC_SHEET_UNIT_REMEDY,
-                        text);
-    return fc_sheet_copy_text(&item->reading->model, fc_span_str(is_known ? unit : text));
-}
-
-/* A price or a set-up fee. In an array `charges[2]`, element 0 is the price and element 1 is the
- * fee, which is zeroed if there is none. */
-struct charge {
-    struct fc_sheet_statement amount; /* a decimal, or "on request" without a datatype */
-    struct fc_sheet_price parts;
-};
-
-/* Parses one charge, such as "500 EUR/month" or "on request". Returns false after reporting an
- * error. */
-static bool read_charge(const struct fc_sheet_item *item, const char *text, struct charge *out)
-{
-    *out = (struct charge){.amount = fc_sheet_literal(FC_SERVICE_ON_REQUEST, "", "")};
-    if (fc_sheet_is_on_request(text))
-        return true;
-    (void)fc_sheet_split_price(fc_span_str(text), &out->parts);
-    if (out->parts.conditions.tax == FC_SHEET_TAX_UNSTATED)
-        out->parts.conditions.tax = item->cell->column->note.tax;
-    out->amount.datatype = FC_XSD "decimal";
-    out->amount.text = fc_sheet_parse_date_or_number(item->reading, item->cell, FC_COL_PRICE, text);
-    return out->amount.text != NULL;
 }
 
 /* Returns what follows the amount and its words. A text that does not start with an amount has no
@@ -109,18 +73,14 @@ static struct fc_span remainder_of(const char *charge)
     return remainder.len < strlen(charge) ? remainder : fc_span_str("");
 }
 
-static void add_amount(struct fc_sheet_model *model, struct fc_sheet_node *node,
-                       const struct charge *charge)
-{
-    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", charge->amount);
-    fc_sheet_set_conditions(model, node, charge->parts.conditions);
-}
-
-static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const struct charge *charge)
+static struct fc_sheet_statement new_fee(struct fc_sheet_model *model,
+                                         struct fc_sheet_statement amount,
+                                         struct fc_sheet_conditions conditions)
 {
     struct fc_sheet_node *node =
         fc_sheet_node(model, NULL, fc_sheet_fields[FC_COL_SETUP_FEE].property.range);
-    add_amount(model, node, charge);
+    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", amount);
+    fc_sheet_set_conditions(model, node, conditions);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", FC_SERVICE_ONCE);
     return fc_sheet_link_to(node);
 }
@@ -130,196 +90,119 @@ static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const str
 bool fc_sheet_parse_price(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
                           struct fc_span *remainder)
 {
-    struct charge charge;
+    struct fc_sheet_model *model = &item->reading->model;
+    struct fc_sheet_price price = {0};
     *remainder = remainder_of(item->text);
+    if (remainder->len > 0 && item->field == FC_COL_PRICE) {
+        struct fc_sheet_plan plan = {0};
+        const struct fc_span unread = fc_sheet_split_plan(model, item->text, &plan);
+        *remainder = unread.len > 0 ? unread : *remainder;
+    }
     if (remainder->len > 0)
         return true;
-    if (!read_charge(item, item->text, &charge))
-        return false;
-    if (item->field == FC_COL_PRICE) {
-        *value = charge.amount;
-        return true;
+
+    *value = fc_sheet_literal(FC_SERVICE_ON_REQUEST, "", "");
+    if (!fc_sheet_is_on_request(item->text)) {
+        (void)fc_sheet_split_price(fc_span_str(item->text), &price);
+        *value = fc_sheet_literal(
+            fc_sheet_parse_date_or_number(item->reading, item->cell, FC_COL_PRICE, item->text),
+            FC_XSD "decimal", "");
     }
-    if (charge.parts.unit[0] && !fc_sheet_is_once(charge.parts.unit)) {
+    if (!value->text || item->field == FC_COL_PRICE)
+        return value->text != NULL;
+    if (price.unit[0] && !fc_sheet_is_once(price.unit)) {
         fc_sheet_report(item->reading, item->cell, "unclear_value", false,
                         "a set-up fee is due once, but \"%.60s\" has a unit: remove the unit, or "
                         "move this to the column for the price",
                         item->text);
         return false;
     }
-    *value = new_fee(&item->reading->model, &charge);
+    if (price.conditions.tax == FC_SHEET_TAX_UNSTATED)
+        price.conditions.tax = item->cell->column->note.tax;
+    *value = new_fee(model, *value, price.conditions);
     return true;
 }
 
 bool fc_sheet_price_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
-    const struct charge charge = {.amount = fc_sheet_literal(item->text, "", "")};
-    *value = item->field == FC_COL_PRICE ? charge.amount : new_fee(&item->reading->model, &charge);
+    *value = fc_sheet_literal(item->text, "", "");
+    if (item->field == FC_COL_SETUP_FEE)
+        *value = new_fee(&item->reading->model, *value, (struct fc_sheet_conditions){0});
     return true;
 }
 
-static bool is_nonzero_amount(const struct charge *charge)
+/* A plan's name may say what its price is. "Finland" is its place, and "Discount" is no plan. */
+static struct fc_span read_name(struct fc_sheet_plan *plan)
 {
-    return charge->amount.datatype && charge->amount.datatype[0] &&
-           strcmp(charge->amount.text, "0") != 0;
+    const struct fc_span name = fc_span_str(plan->name);
+    const char *country = name.len > 3 ? fc_sheet_find_country(name) : NULL;
+    if (plan->place_count == 0 && fc_sheet_names_place(name))
+        plan->places[plan->place_count++] = country ? country : plan->name;
+    return fc_sheet_role_named(name) > FC_SHEET_TRIAL ? name : fc_span_str("");
 }
 
-/* Returns the one currency of a plan's price and fee. It is the one that either of them names, or
- * else that of the main plan. Returns "" if neither names one and both are free or on request.
- * Returns NULL after reporting that the currency is missing or that the two differ. */
-static const char *currency_of(const struct fc_sheet_item *item, const struct charge charges[2])
+/* Without a column "Price", a later import would take a plan without a name for the main one. */
+static bool check_name(const struct fc_sheet_item *item, const char *name)
 {
-    struct fc_sheet_model *model = &item->reading->model;
-    const char *price_currency = charges[0].parts.currency,
-               *fee_currency = charges[1].parts.currency;
-    const char *currency = price_currency[0] ? price_currency : fee_currency;
-    if (!currency[0] && !is_nonzero_amount(&charges[0]) && !is_nonzero_amount(&charges[1]))
-        return "";
-    if (!currency[0])
-        currency = fc_sheet_property_text(model->main_plan, " priceCurrency ");
-    if (currency[0] && (!fee_currency[0] || strcmp(currency, fee_currency) == 0))
-        return fc_sheet_copy_text(model, fc_span_str(currency));
+    if (name || fc_sheet_has_column(item->reading, FC_COL_PRICE))
+        return true;
     fc_sheet_report(item->reading, item->cell, "unclear_value", false,
-                    "the plan \"%.80s\" needs one currency: write it like " FC_SHEET_PLAN_EXAMPLE,
+                    "the plan \"%.80s\" has no name: write it like " FC_SHEET_PLAN_EXAMPLE,
                     item->text);
-    return NULL;
-}
-
-/* The parts of "NAME: CHARGE + CHARGE". */
-struct plan_text {
-    const char *name;       /* "" if there is none */
-    const char *prices;     /* all that follows the name */
-    const char *charges[2]; /* the second may be NULL */
-};
-
-/* Returns the colon after a plan's name, or NULL. A name may contain colons, so it is the first one
- * that a price follows, or else the last one outside brackets. */
-static const char *find_colon(const char *text)
-{
-    const char *colon = NULL;
-    bool is_in_brackets = false;
-    size_t tries = 0;
-    const char *last_bracket = strrchr(text, ')');
-    for (const char *at = text; *at; at++) {
-        if (*at == '(' || *at == ')')
-            is_in_brackets = *at == '(';
-        if (*at != ':' || (is_in_brackets && last_bracket && at < last_bracket))
-            continue;
-        colon = at;
-        if (++tries > NAME_COLONS)
-            continue;
-        const struct fc_span rest = fc_ascii_strip(fc_span_str(at + 1));
-        if (fc_sheet_price_remainder(rest).len < rest.len)
-            break;
-    }
-    return colon;
-}
-
-static struct plan_text split_plan(const struct fc_sheet_item *item)
-{
-    struct fc_sheet_model *model = &item->reading->model;
-    const char *colon = find_colon(item->text);
-    struct plan_text plan = {.name = "", .prices = item->text};
-    if (colon) {
-        plan.name = fc_sheet_copy_text(
-            model, fc_ascii_trim(fc_span(item->text, (size_t)(colon - item->text))));
-        plan.prices = colon + 1 + strspn(colon + 1, " ");
-    }
-    /* The plus of "+ VAT" belongs to the charge before it, so try that charge's remainder. */
-    const char *plus = strstr(plan.prices, " + ");
-    const struct fc_span remainder = fc_sheet_price_remainder(fc_span_str(plan.prices));
-    if (remainder.len == 0)
-        plus = NULL;
-    else if (remainder.len < strlen(plan.prices) && fc_span_has_at(remainder, 0, "+ "))
-        plus = (const char *)remainder.data - 1;
-    plan.charges[0] = plan.prices;
-    if (plus) {
-        plan.charges[0] = fc_sheet_copy_text(
-            model, fc_ascii_strip(fc_span(plan.prices, (size_t)(plus - plan.prices))));
-        plan.charges[1] = plus + strlen(" + ");
-    }
-    return plan;
-}
-
-/* Reads the price and then, if there is one, the fee. They may be written in either order. */
-static bool read_charges(const struct fc_sheet_item *item, const struct plan_text *plan,
-                         struct charge charges[2])
-{
-    if (!read_charge(item, plan->charges[0], &charges[0]))
-        return false;
-    if (!plan->charges[1])
-        return true;
-    if (!read_charge(item, plan->charges[1], &charges[1]))
-        return false;
-
-    if (fc_sheet_is_once(charges[0].parts.unit) && !fc_sheet_is_once(charges[1].parts.unit)) {
-        const struct charge fee = charges[0];
-        charges[0] = charges[1];
-        charges[1] = fee;
-    }
-    /* The second charge must be due once, or be "on request", which has no datatype. */
-    if (fc_sheet_is_once(charges[1].parts.unit) || !charges[1].amount.datatype[0])
-        return true;
-    fc_sheet_report(item->reading, item->cell, "unclear_value", false,
-                    "only a set-up fee can be added to the price in \"%.80s\": write it like %s",
-                    item->text, FC_SHEET_PLAN_EXAMPLE);
     return false;
-}
-
-/* Makes the plan's node. Returns NULL after reporting that it has no name, which is required
- * because a plan without one would be taken for the main plan. */
-static struct fc_sheet_node *new_plan(const struct fc_sheet_item *item,
-                                      const struct plan_text *plan)
-{
-    struct fc_sheet_model *model = &item->reading->model;
-    if (!plan->name[0]) {
-        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
-                        "the plan \"%.80s\" has no name: write it like " FC_SHEET_PLAN_EXAMPLE,
-                        item->text);
-        return NULL;
-    }
-    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Offer");
-    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", plan->name);
-    return node;
 }
 
 bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_statement *value,
                          struct fc_span *remainder)
 {
     struct fc_sheet_model *model = &item->reading->model;
-    const struct plan_text plan = split_plan(item);
-    struct charge charges[2] = {0};
-    struct fc_sheet_node *node = new_plan(item, &plan);
-    if (!node)
+    const struct fc_sheet_note *note = &item->cell->column->note;
+    struct fc_sheet_plan plan = {0};
+    const char *charges = fc_sheet_split_plan_name(model, item->text, &plan.name);
+    *remainder = fc_sheet_split_plan(model, charges, &plan);
+    if (!check_name(item, plan.name))
         return false;
-    *remainder = remainder_of(plan.charges[0]);
-    if (remainder->len == 0 && plan.charges[1])
-        *remainder = remainder_of(plan.charges[1]);
+    if (fc_sheet_price_remainder(fc_span_str(charges)).len == strlen(charges) &&
+        !strpbrk(charges, "0123456789")) {
+        fc_sheet_report(item->reading, item->cell, "invalid_number", false,
+                        "the plan \"%.80s\" has no price: write it like " FC_SHEET_PLAN_EXAMPLE,
+                        item->text);
+        return false;
+    }
+    if (plan.name && fc_sheet_is_once(plan.name)) {
+        fc_sheet_report(
+            item->reading, item->cell, "unclear_value", false,
+            "\"%.80s\" is a fee and not a plan: move it to the column \"Set-up fee\", or "
+            "add it to a plan like " FC_SHEET_PLAN_EXAMPLE,
+            item->text);
+        return false;
+    }
+    if (remainder->len == 0 && plan.name)
+        *remainder = read_name(&plan);
     if (remainder->len > 0)
         return true;
-    const char *currency = read_charges(item, &plan, charges) ? currency_of(item, charges) : NULL;
-    if (!currency)
+    if (!fc_sheet_resolve_plan(
+            item, &plan, fc_sheet_property_text(model->main_plan, " priceCurrency "), note->tax))
         return false;
-
-    add_amount(model, node, &charges[0]);
-    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "priceCurrency", currency);
-    if (charges[0].parts.unit[0])
-        fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText",
-                          read_plan_unit(item, charges[0].parts.unit));
-    if (charges[1].amount.text)
-        fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "priceSpecification",
-                               new_fee(model, &charges[1]));
-    *value = fc_sheet_link_to(node);
+    *value = fc_sheet_link_to(fc_sheet_plan_node(model, &plan));
     return true;
 }
 
+/* The plan keeps its place, which may be the most expensive one. The word "unclear" keeps the
+ * amount of "Discount: 5" from being read as a price. */
 bool fc_sheet_plan_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
-    const struct plan_text plan = split_plan(item);
-    struct fc_sheet_node *node = new_plan(item, &plan);
-    if (!node)
+    struct fc_sheet_model *model = &item->reading->model;
+    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Offer");
+    const char *name, *charges = fc_sheet_split_plan_name(model, item->text, &name);
+    if (!check_name(item, name))
         return false;
-    fc_sheet_add_text(&item->reading->model, node, FC_SERVICE_SCHEMA "price", plan.prices);
+    if (fc_sheet_price_remainder(fc_span_str(charges)).len == 0)
+        charges = fc_sheet_mark_unclear(model, charges);
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", name);
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "price", charges);
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "eligibleRegion",
+                      fc_sheet_possible_place(model, name, charges));
     *value = fc_sheet_link_to(node);
     return true;
 }

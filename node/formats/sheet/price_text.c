@@ -39,7 +39,9 @@ static bool read_amount_and_unit(const char *text, struct fc_sheet_price *out)
         const char *rest = text + at + 1 + strspn(text + at + 1, " ");
         if (strlen(rest) >= sizeof out->unit || !read_amount(fc_ascii_trim(fc_span(text, at)), out))
             continue;
-        if (fc_sheet_normalise_unit(fc_span_str(rest), unit) ||
+        /* Without a slash or a "per", "10 EUR 12 months" may be a monthly price and its term. */
+        const bool may_count = text[at] == '/' || !fc_ascii_digit((uint8_t)rest[0]);
+        if ((may_count && fc_sheet_normalise_counted_unit(fc_span_str(rest), unit)) ||
             (text[at] == '/' && is_unlisted_unit(rest))) {
             memcpy(out->unit, rest, strlen(rest) + 1);
             return true;
@@ -81,9 +83,7 @@ static bool read_price(struct fc_span text, struct fc_sheet_price *out)
         return true;
     out->conditions.tax = fc_price_words_take_tax(line);
     out->conditions.is_lowest = fc_price_words_take_from(line);
-    /* "From 0" gives no price, and must not make the offer free. */
-    return read_amount_and_unit(line, out) &&
-           (!out->conditions.is_lowest || strpbrk(out->amount, "123456789"));
+    return read_amount_and_unit(line, out);
 }
 
 bool fc_sheet_split_price(struct fc_span text, struct fc_sheet_price *out)

@@ -10,6 +10,8 @@
 #include "node/formats/sheet/service.h"
 #include "store/util/ascii.h"
 
+enum { COUNT_DIGITS = 9 };
+
 /* Looks a text up in the code list of price terms, and then in the translations of
  * service_words.txt. Returns NULL if it is in neither. */
 static const struct fc_code *find_term(struct fc_span text)
@@ -108,6 +110,26 @@ bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
                    quantity.len > 0 ? (const char *)quantity.data : "",
                    quantity.len > 0 && period ? "-" : "", period ? period->code : "");
     return out[0] != '\0';
+}
+
+bool fc_sheet_normalise_counted_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
+{
+    char bare[FC_LOCAL_BYTES], counted[FC_LOCAL_BYTES], unit[FC_LOCAL_BYTES];
+    struct fc_span rest = text, count = take_word(&rest);
+    if (fc_sheet_normalise_unit(text, out))
+        return true;
+    while (count.len > 0 && is_filler(count))
+        count = take_word(&rest);
+    /* The number must come first, and belongs to the word after it. */
+    struct fc_span after = rest;
+    if (count.len == 0 || count.len > COUNT_DIGITS || count.data[0] == '0' ||
+        !fc_span_is_made_of(count, "0123456789") || !fc_sheet_normalise_unit(rest, unit) ||
+        !fc_sheet_normalise_unit(take_word(&after), counted) ||
+        strcmp(counted, FC_SERVICE_ONCE) == 0 || strncmp(unit, counted, strlen(counted)) != 0)
+        return false;
+    (void)snprintf(bare, sizeof bare, "%.*s ", (int)count.len, count.data);
+    (void)snprintf(out, FC_LOCAL_BYTES, "%.10s%.48s", strcmp(bare, "1 ") == 0 ? "" : bare, unit);
+    return true;
 }
 
 bool fc_sheet_is_once(const char *text)

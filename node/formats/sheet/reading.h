@@ -192,7 +192,22 @@ void fc_sheet_token_end(uint64_t version, struct fc_buf *token);
 void fc_sheet_patch_files(struct fc_sheet_reading *reading);
 
 /* Returns the index of a field's first slot, or -1 if no column has the field. */
-int fc_sheet_slot_of(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field);
+static inline int fc_sheet_slot_of(const struct fc_sheet_reading *reading,
+                                   enum fc_sheet_field_id field)
+{
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (reading->slots[i].field == field)
+            return (int)i;
+    return -1;
+}
+
+/* Whether any row of the current offer has a column for the field. */
+static inline bool fc_sheet_has_column(const struct fc_sheet_reading *reading,
+                                       enum fc_sheet_field_id field)
+{
+    const int slot = fc_sheet_slot_of(reading, field);
+    return slot >= 0 && reading->merged.has_column[slot];
+}
 
 /* Returns a row's cells for a field, in the first language that has any, or NULL. */
 struct fc_sheet_cell *fc_sheet_cells_of(const struct fc_sheet_reading *reading,
@@ -209,6 +224,10 @@ const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
  * whether that changed it. */
 bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                           const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);
+
+/* Reports an error and returns false if the cell holds a formula's error, or text that an export
+ * shortened. */
+bool fc_sheet_check_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell);
 
 /* Adds a heading to `changes`, unless it is there already. */
 void fc_sheet_record_change(struct fc_sheet_reading *reading, const char *heading);

@@ -37,11 +37,11 @@ static const struct reader {
                        FC_SHEET_UNIT_REMEDY},
     [FC_VALUE_PRICE] = {fc_sheet_parse_price, fc_sheet_price_as_text,
                         "is not a price that can be compared",
-                        "write it like 250 EUR/month, and put remarks in the description and "
-                        "further prices in \"Other plans\""},
+                        "write it like " FC_SHEET_TARIFF_EXAMPLE
+                        ", and move remarks that do not change the cost to the description"},
     [FC_VALUE_PLAN] =
         {fc_sheet_parse_plan, fc_sheet_plan_as_text, "is not a plan that can be compared",
-         "separate plans with semicolons, and write each like " FC_SHEET_PLAN_EXAMPLE},
+         "separate plans with semicolons, and write each like Pro: " FC_SHEET_TARIFF_EXAMPLE},
     [FC_VALUE_CERTIFICATE] = {fc_sheet_parse_certificate, fc_sheet_certificate_as_text,
                               "is not a known scheme",
                               "if it is one, separate certificates with semicolons, and write each "

@@ -61,7 +61,7 @@ static bool is_known(const struct fc_sheet_item *item, const char *text)
 {
     const char *name = NULL;
     if (item->field == FC_COL_PLANS)
-        return strchr(text, ':') != NULL;
+        return strchr(text, ':') || fc_sheet_price_remainder(fc_span_str(text)).len < strlen(text);
     if (fc_sheet_from_first_sign(fc_span_str(text)).len == strlen(text))
         return false;
     if (item->field == FC_COL_CATEGORY)

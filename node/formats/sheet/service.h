@@ -31,7 +31,9 @@ typedef bool fc_sheet_parser(const struct fc_sheet_item *item, struct fc_sheet_s
 #define FC_SHEET_CERTIFICATE_EXAMPLE                                                               \
     "ISO 27001 (auditor: NAME, from 2026-01-31, until 2029-01-30, https://…)"
 #define FC_SHEET_PLAN_EXAMPLE "Pro: 500 EUR/month + 100 EUR once"
-#define FC_SHEET_UNIT_REMEDY  "prices can be compared per month, year, hour or GB-month"
+#define FC_SHEET_TARIFF_EXAMPLE                                                                    \
+    "40 EUR/month + 1 EUR/TB (over 20 TB) + 60 EUR once (minimum term 12 months, in FI)"
+#define FC_SHEET_UNIT_REMEDY "write it like month, hour, user-month, GB-month, 100 GB or once"
 
 /* Local names of properties, with a space on each side. The first list has those whose value is a
  * country. The second has those that link to a node, such as an address, that has a country. */
@@ -68,6 +70,9 @@ const char *fc_sheet_mark_unclear(struct fc_sheet_model *model, const char *text
  * false if a word is unknown. */
 bool fc_sheet_normalise_unit(struct fc_span text, char out[FC_LOCAL_BYTES]);
 
+/* Also accepts one whole number in it: "100 GB-month" for "per 100 GB per month", or "12 month". */
+bool fc_sheet_normalise_counted_unit(struct fc_span text, char out[FC_LOCAL_BYTES]);
+
 /* Whether a unit has a sign or ends in a preposition, as "month ?" and "month ZA" do. The code list
  * ignores both. */
 bool fc_sheet_unit_has_loose_end(struct fc_span text);
@@ -84,6 +89,9 @@ bool fc_sheet_is_once(const char *text);
  */
 struct fc_sheet_conditions fc_sheet_conditions_of(const struct fc_sheet_node *node);
 const char *fc_sheet_amount_of(const struct fc_sheet_node *node);
+
+/* The amount of a price specification that is due once; otherwise "". `node` may be NULL. */
+const char *fc_sheet_render_fee(const struct fc_sheet_node *node);
 
 /* Leaves the node with a plain schema:price. */
 void fc_sheet_clear_conditions(struct fc_sheet_node *node);
@@ -153,9 +161,6 @@ const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
 const char *fc_sheet_render_service_value(struct fc_sheet_model *model,
                                           enum fc_sheet_field_id field,
                                           const struct fc_sheet_statement *value);
-
-/* The amount of a price specification that is due once; otherwise "". `node` may be NULL. */
-const char *fc_sheet_render_fee(const struct fc_sheet_node *node);
 
 /* Returns the link to the plan that an export shows under "Price": the first without a name, or
  * else the first. Returns NULL if there is no plan. */

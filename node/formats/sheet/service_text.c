@@ -1,7 +1,7 @@
 /* Renders a service's certificates, countries, companies, price plans and usage rules as the text
  * of cells. Properties are matched by their local names, so that any vocabulary will do. A string
  * such as " issuedBy auditor " lists the accepted names, with a space on each side. */
-#include "node/formats/sheet/service.h"
+#include "node/formats/sheet/plan.h"
 #include "node/formats/sheet/site_text.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
@@ -102,54 +102,6 @@ struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subjec
     return first;
 }
 
-/* Returns the amount of a price specification if it is due only once, which makes it a set-up fee.
- * Otherwise returns "". */
-const char *fc_sheet_render_fee(const struct fc_sheet_node *node)
-{
-    return fc_sheet_is_once(fc_sheet_property_text(node, " unitText ")) ? fc_sheet_amount_of(node)
-                                                                        : "";
-}
-
-/* Appends the amount of `node` with its currency and conditions. `separator` comes before the
- * unit. */
-static void append_charge(struct fc_sheet_model *model, const struct fc_sheet_node *node,
-                          const char *currency, const char *separator, const char *unit,
-                          struct fc_buf *out)
-{
-    const char *amount = fc_sheet_amount_of(node);
-    struct fc_buf text = {0};
-    fc_buf_text(&text, amount);
-    if (currency[0] && !fc_sheet_is_on_request(amount))
-        fc_buf_format(&text, " %s", currency);
-    if (unit[0] && !fc_sheet_is_on_request(amount))
-        fc_buf_format(&text, "%s%s", separator, unit);
-    fc_buf_text(out, fc_sheet_with_conditions(model, fc_sheet_adopt_buf(model, &text),
-                                              fc_sheet_conditions_of(node)));
-}
-
-/* Renders "Pro: 500 EUR/month + 100 EUR once". The main plan gives "", because it has its own
- * columns. */
-static const char *render_plan(struct fc_sheet_model *model, const struct fc_sheet_node *node)
-{
-    const struct fc_sheet_statement *label = fc_sheet_label(node), *fee = node->first;
-    const char *currency = fc_sheet_property_text(node, " priceCurrency ");
-    struct fc_buf text = {0};
-    if (node == model->main_plan || !fc_sheet_amount_of(node)[0])
-        return "";
-
-    if (label)
-        fc_buf_format(&text, "%s: ", label->text);
-    append_charge(model, node, currency, "/", fc_sheet_property_text(node, " unitText "), &text);
-    while (fee && !(fc_sheet_has_predicate(fee, " priceSpecification ") &&
-                    fc_sheet_render_fee(fee->node)[0]))
-        fee = fee->next;
-    if (fee) {
-        fc_buf_text(&text, " + ");
-        append_charge(model, fee->node, currency, " ", FC_SERVICE_ONCE, &text);
-    }
-    return fc_sheet_adopt_buf(model, &text);
-}
-
 /* The one statement that a node has besides its classes; NULL if it has none or several. */
 static const struct fc_sheet_statement *only_statement(const struct fc_sheet_node *node)
 {
@@ -197,7 +149,7 @@ const char *fc_sheet_render_service_value(struct fc_sheet_model *model,
     if (type == FC_VALUE_RULE)
         return render_rule(model, node);
     if (type == FC_VALUE_PLAN)
-        return node ? render_plan(model, node) : "";
+        return node && !node->has_price_column ? fc_sheet_plan_text(model, node, true) : "";
     if (!node)
         return value->text;
     /* rdf:nil is the empty list, with which a document says that there are none. */

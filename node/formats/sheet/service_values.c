@@ -1,6 +1,6 @@
 /* Parses the simple values in a service's cells. The other types have their own files. */
 #include "node/formats/sheet/partial_match.h"
-#include "node/formats/sheet/service.h"
+#include "node/formats/sheet/plan.h"
 #include "store/util/append.h"
 
 static bool is_status(struct fc_span text)
@@ -110,27 +110,30 @@ void fc_sheet_copy_hidden_details(struct fc_sheet_model *model, enum fc_sheet_fi
     /* The predicates that each field's cells show, and that an edit therefore replaces. */
     static const char *const shown[FC_COLS] = {
         [FC_COL_SETUP_FEE] = " price minPrice valueAddedTaxIncluded unitText ",
-        [FC_COL_PLANS] = " name price minPrice valueAddedTaxIncluded priceCurrency unitText ",
         [FC_COL_CERTIFICATIONS] =
             " name issuedBy auditor validFrom expires validThrough validUntil url ",
         [FC_COL_PARENTS] = company,
         [FC_COL_SUBCONTRACTORS] = company,
     };
-    if (!shown[field] || !old || !added)
+    if ((!shown[field] && field != FC_COL_PLANS) || !old || !added)
         return;
 
-    /* A node with the same name is taken to be an edit of the old one. Fees have no names. */
+    /* A node with the same name is taken to be an edit of the old one. Fees have no names,
+     * and the plan under "Price" needs none. */
     const struct fc_sheet_statement *before = fc_sheet_label(old), *after = fc_sheet_label(added);
-    if (field != FC_COL_SETUP_FEE && !(before && after && strcmp(before->text, after->text) == 0))
+    const bool is_same = before && after ? strcmp(before->text, after->text) == 0
+                                         : !before && !after && added->has_price_column;
+    if (field != FC_COL_SETUP_FEE && !is_same)
         return;
 
     /* Take over the old node's IRI, unless other statements still refer to that node. */
     if (old->references <= 1)
         added->iri = old->iri;
-    for (const struct fc_sheet_statement *each = old->first; each; each = each->next) {
-        /* A plan's cell shows its set-up fee, but none of its other price specifications. */
-        const bool is_fee = field == FC_COL_PLANS && fc_sheet_render_fee(each->node)[0];
-        if (!is_fee && !fc_sheet_has_predicate(each, shown[field]))
-            fc_sheet_add_statement(model, added, each->predicate, *each);
+    if (field == FC_COL_PLANS) {
+        fc_sheet_copy_hidden_plan(model, old, added);
+        return;
     }
+    for (const struct fc_sheet_statement *each = old->first; each; each = each->next)
+        if (!fc_sheet_has_predicate(each, shown[field]))
+            fc_sheet_add_statement(model, added, each->predicate, *each);
 }

@@ -136,6 +136,16 @@ struct fc_sheet_site fc_sheet_read_site(struct fc_span text)
     return site_in(before, fc_sheet_find_country(fc_ascii_strip(after)), false);
 }
 
+bool fc_sheet_names_place(struct fc_span text)
+{
+    struct fc_span rest = text, inside;
+    while (fc_sheet_next_brackets(&rest, &inside))
+        if (fc_sheet_find_country(inside))
+            return true;
+    /* Short names such as "S" or "XL" are sizes, even if they are also a country's code. */
+    return text.len > 3 && (fc_sheet_read_site(text).country || find_town(text, "").is_elsewhere);
+}
+
 const char *fc_sheet_code_after_town(struct fc_span town, const char *country)
 {
     const bool is_ambiguous = is_state_code(country) && !find_town(town, country).is_there;

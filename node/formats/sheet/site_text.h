@@ -12,6 +12,9 @@ struct fc_sheet_site {
 /* Reads "DE", "Roubaix (France)", "Frankfurt am Main, Deutschland" or "Germany (Berlin)". */
 struct fc_sheet_site fc_sheet_read_site(struct fc_span text);
 
+/* Whether the text is a site, a listed town, or anything with a country in brackets. */
+bool fc_sheet_names_place(struct fc_span text);
+
 /* Returns the code to write in brackets after a town, so that fc_sheet_read_site finds `country`
  * again: "DE" for Berlin, but "DEU" for a town that is not listed. */
 const char *fc_sheet_code_after_town(struct fc_span town, const char *country);

@@ -110,7 +110,7 @@ for heading in Headquarters 'Governing law' Subcontractors; do
 done
 doubts Subcontractors 'Acme, Globex (DE)' 'not one company.*"Globex"'
 doubts 'Price unit' 'per fortnight' 'not a known unit'
-doubts Price '100 EUR/month + 0.02 EUR/GB' 'Other plans'
+doubts Price '100 EUR/month + traffic' 'not a price that can be compared'
 doubts 'Notice period' 30 'has no unit'
 doubts 'Service status' paused 'not a status'
 doubts Terms 'see our website' 'not a URL'
