@@ -157,6 +157,13 @@ async function editSheetOffer(page) {
 /* What clerks type, with a remark that is not understood in the second offer. */
 const TYPED = [
   { title: "Locker", price: "ab 250 € HT/mois", fee: "100 € TTC", certificate: "ISO 27001 (bis 31.03.2098) und C5", company: "Acme Inc. (USA) über Acme BV" },
+  {
+    title: "Cabinet",
+    price: "40 EUR/month (first 3 months) + 50 EUR/month (after 3 months) + Traffic: 1 EUR/TB (over 20 TB) + 8 EUR/month (optional) (minimum term 12 months, until 2098-12-31, in FI)",
+    fee: "60",
+    certificate: "C5",
+    company: "Acme BV",
+  },
   { title: "Drawer", price: "2 €/Monat im ersten Jahr", fee: "", certificate: "ISO 27001 ✗", company: "Acme (Delaware) via Acme BV" },
 ];
 

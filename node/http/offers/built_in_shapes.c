@@ -33,6 +33,7 @@ static const char prefixes[] = "@prefix sh: <http://www.w3.org/ns/shacl#> .\n"
 #define STRING      "sh:datatype xsd:string; "
 #define DATE        "sh:datatype xsd:date; "
 #define DECIMAL     "sh:datatype xsd:decimal; "
+#define DURATION    "sh:datatype xsd:duration; "
 #define BOOLEAN     "sh:datatype xsd:boolean; "
 #define CURRENCY    "sh:in ('EUR' 'BGN' 'CHF' 'CZK' 'DKK' 'GBP' 'HUF' 'NOK' 'PLN' 'RON' 'SEK' 'USD'); "
 #define CLASS(name) "sh:class " name "; "
@@ -159,10 +160,23 @@ static const struct property service_properties[] = {
     {"s:Offer", "s:price", REQUIRED ONE DECIMAL},
     {"s:Offer", "s:priceCurrency", REQUIRED ONE CURRENCY},
     {PLANS, "s:unitText", ONE STRING, true},
-    {PLANS, "s:priceSpecification", ONE CLASS("s:UnitPriceSpecification"), true},
+    {PLANS, "s:priceSpecification", CLASS("s:UnitPriceSpecification"), true},
     {PLANS, "s:name", ONE STRING, true},
-    {PLANS, "s:minPrice", ONE DECIMAL},
     {PLANS, "s:valueAddedTaxIncluded", ONE BOOLEAN},
+    {PLANS, "s:eligibleDuration", ONE CLASS("s:QuantitativeValue")},
+    {PLANS, "s:validFrom", ONE DATE},
+    {PLANS, "s:validThrough", ONE DATE},
+    {PLANS, "s:eligibleRegion", STRING},
+    {PLANS, "s:minPrice", ONE DECIMAL},
+    {PLANS, "s:maxPrice", ONE DECIMAL},
+    {PLANS, "s:addOn", CLASS("s:Offer")},
+    {PLANS, "s:eligibleQuantity", ONE CLASS("s:QuantitativeValue")},
+    {PLANS, "s:billingDuration", ONE DURATION},
+    {PLANS, "s:billingStart", ONE DURATION},
+    {PLANS, "s:priceType", ONE STRING},
+    {"s:QuantitativeValue", "s:minValue", ONE DECIMAL, true},
+    {"s:QuantitativeValue", "s:maxValue", ONE DECIMAL, true},
+    {"s:QuantitativeValue", "s:unitText", REQUIRED ONE STRING},
     {"s:Certification", "s:name", REQUIRED ONE STRING},
     {"s:Certification", "s:issuedBy", ONE CLASS("s:Organization"), true},
     {"s:Certification", "s:url", ONE IRI, true},

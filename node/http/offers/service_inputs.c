@@ -55,10 +55,23 @@ static void schemes_json(struct fc_json *json)
 
 static void units_json(struct fc_json *json)
 {
-    static const char *const units[] = {"month", "year", "hour", "GB-month",     "user-month",
-                                        "day",   "GB",   "use",  FC_SERVICE_ONCE};
+    static const char *const units[] = {"month",    "year",       "hour", "GB-month",
+                                        "TB-month", "user-month", "day",  "minute",
+                                        "GB",       "TB",         "use",  FC_SERVICE_ONCE};
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
         literal_json(json, units[i], units[i]);
+}
+
+static void tier_units_json(struct fc_json *json)
+{
+    static const char *const units[] = {"GB", "TB", "user", "use", "hour"};
+    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
+        literal_json(json, units[i], units[i]);
+}
+
+static void price_types_json(struct fc_json *json)
+{
+    literal_json(json, "trial", "trial");
 }
 
 static void categories_json(struct fc_json *json)
@@ -104,14 +117,22 @@ static const struct input {
     const char *inner;    /* if set, the value goes into this property of a nested node */
     const char *datatype; /* if set, the user types the value; choices are suggestions */
     const char *owner;    /* if set, the input applies only to this class */
+    const char *unit;     /* if set, the nested node always gets this unit */
 } inputs[] = {
     {SCHEMA "additionalType", "category", categories_json},
     {SCHEMA "creativeWorkStatus", "state", statuses_json},
+    {SCHEMA "unitText", "tier-unit", tier_units_json, .owner = SCHEMA "QuantitativeValue"},
     {SCHEMA "unitText", "unit", units_json},
+    {SCHEMA "priceType", "price-type", price_types_json},
+    {SCHEMA "eligibleRegion", "country", countries_json},
+    {SCHEMA "eligibleDuration", .inner = SCHEMA "minValue", .datatype = FC_XSD "decimal",
+     .unit = "month"},
+    {SCHEMA "addOn", .inner = SCHEMA "price", .datatype = FC_XSD "decimal", .unit = "month"},
     {SCHEMA "name", "scheme", schemes_json, .datatype = FC_XSD "string",
      .owner = SCHEMA "Certification"},
     {SCHEMA "issuedBy", .inner = SCHEMA "name", .datatype = FC_XSD "string"},
-    {SCHEMA "priceSpecification", .inner = SCHEMA "price", .datatype = FC_XSD "decimal"},
+    {SCHEMA "priceSpecification", .inner = SCHEMA "price", .datatype = FC_XSD "decimal",
+     .unit = FC_SERVICE_ONCE},
     {FC_SERVICE_ODRL "hasPolicy", "rule", rules_json},
     {GX "hostedOn", "country", areas_json, GX "countryCode"},
     {GX "legalAddress", "country", countries_json, GX "countryCode"},
@@ -149,10 +170,9 @@ static void input_json(struct fc_json *json, const struct input *input)
         fc_json_text(json, NULL, input->inner);
         fc_json_end(json);
     }
-    /* This price is a one-off charge, so its nested node always gets that unit. */
-    if (strcmp(input->predicate, SCHEMA "priceSpecification") == 0) {
+    if (input->unit) {
         fc_json_object(json, "fixed");
-        fc_json_text(json, SCHEMA "unitText", FC_SERVICE_ONCE);
+        fc_json_text(json, SCHEMA "unitText", input->unit);
         fc_json_end(json);
     }
 }

@@ -23,7 +23,8 @@ export const optionsOf = (options, chosen) =>
 function choiceLabel({ list }, { value, code, label, literal }) {
   if (list === "language" && code && tongue(code) !== code) return capitalised(tongue(code));
   if (list === "country") return areaName(value);
-  if (list === "unit") return unitName(value);
+  if (list === "price-type" && value === "trial") return t("price.trial");
+  if (list === "unit" || list === "tier-unit") return unitName(value);
   const key = `${list}.${code}`;
   if (code && known(key)) return capitalised(t(key));
   return label ?? (literal ? value : localName(value));

@@ -1,5 +1,5 @@
 /* The built-in form for a service: the names of its fields, and the sections that keep it short. */
-import { country, t } from "../../js/i18n.js";
+import { country, known, t } from "../../js/i18n.js";
 import { capitalised, localName, prefixes } from "../../js/labels.js";
 /** @import { Field, Form } from "./types.js" */
 
@@ -51,6 +51,17 @@ const labels = {
   unitText: "offers.unit",
   priceSpecification: "offers.setup_fee",
   minPrice: "offers.min_price",
+  maxPrice: "offers.max_price",
+  eligibleDuration: "offers.min_term",
+  eligibleRegion: "offers.price_place",
+  eligibleQuantity: "offers.tier",
+  minValue: "offers.tier_from",
+  maxValue: "offers.tier_to",
+  "QuantitativeValue.unitText": "offers.tier_unit",
+  addOn: "offers.add_on",
+  billingDuration: "offers.billed_for",
+  billingStart: "offers.billed_after",
+  priceType: "offers.price_type",
   valueAddedTaxIncluded: "offers.tax_included",
   issuedBy: "offers.auditor",
   legalName: "field.name",
@@ -69,7 +80,12 @@ const labels = {
 };
 
 /** @type {Record<string, string | undefined>} */
-const hints = { "Certification.name": "offers.hint.scheme", hostedOn: "offers.hint.hosting" };
+const hints = {
+  "Certification.name": "offers.hint.scheme",
+  hostedOn: "offers.hint.hosting",
+  "Offer.price": "offers.hint.price",
+  priceSpecification: "offers.hint.charges",
+};
 
 /** The groups that are shown without a click on "Add". */
 const OPEN_GROUPS = ["contactPoint", "offers", "dataPortability"];
@@ -108,14 +124,14 @@ export function arrangeForm(form) {
 /** @type {(code: string) => string} */
 export const areaName = (code) => (code === "EEA" ? t("place.EEA") : country(code));
 
+/** @type {(price: string, unit: string) => string} */
+function perUnit(price, unit) {
+  const key = unit === "once" ? "price.once" : `price.per.${unit.replace("GB", "gigabyte")}`;
+  return known(key) ? t(key, { price }) : `${price} (${unit})`;
+}
+
 /**
  * "… per gigabyte per month" for "GB-month".
  * @type {(code: string) => string}
  */
-export const unitName = (code) =>
-  code
-    .split("-")
-    .reduce(
-      (price, part) => t(part === "once" ? "price.once" : `price.per.${part.replace("GB", "gigabyte")}`, { price }),
-      "…",
-    );
+export const unitName = (code) => code.split("-").reduce(perUnit, "…");

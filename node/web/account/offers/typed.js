@@ -21,20 +21,29 @@ const filledIn = (group, name) => slotOf(group, name)?.values.filter((it) => isF
 /** @type {(value: Value) => boolean} */
 const isEdited = (value) => (value.removed ? Boolean(value.before) : isFilled(value) && !isUnchanged(value));
 
+/** @type {(slot: Slot, value: Value) => boolean} */
+const needsReading = ({ field }, value) => !value.group && isEdited(value) && Boolean(toTerm(field, value).error);
+
+/** A charge with a unit or with conditions, unlike the fee "100 € HT". */
+const FURTHER_CHARGE = /[/(:]|\s(per|pro|par|por|je|al)\s/i;
+
 /**
- * A plan needs reading if its price or its fee is not a plain number.
+ * A plan needs reading if its price or a further charge is not a plain number.
  * @type {(group: Group) => Cells | undefined}
  */
 function planCells(group) {
   const typed = (/** @type {string} */ name) => {
     const slot = slotOf(group, name);
-    return slot && filledIn(group, name).find((it) => isEdited(it) && toTerm(slot.field, it).error)?.text;
+    return filledIn(group, name).filter((it) => slot && needsReading(slot, it)).map((it) => it.text);
   };
-  const price = typed("price");
-  const fee = typed("priceSpecification");
-  if (!price && !fee) return undefined;
+  const charges = typed("priceSpecification");
+  if (typed("price").length + charges.length === 0) return undefined;
+  const lowest = filledIn(group, "minPrice")[0]?.text;
+  const price = filledIn(group, "price")[0]?.text ?? (lowest && `from ${lowest}`);
+  const fee = charges.find((it) => !price || !FURTHER_CHARGE.test(it));
+  const further = charges.filter((it) => it !== fee);
   return {
-    Price: price ?? "",
+    Price: typed("price").length + further.length > 0 ? [price, ...further].join(" + ") : "",
     "Set-up fee": fee ?? "",
     Currency: filledIn(group, "priceCurrency")[0]?.text ?? "",
     "Price unit": filledIn(group, "unitText")[0]?.text ?? "",
@@ -119,8 +128,14 @@ function valuesFor(reading, { field }) {
   return slot ? newValuesOf(slot) : [];
 }
 
-/** @type {(slot: Slot, values: Value[]) => Value[]} */
-const replaced = (slot, values) => [...slot.values.map((it) => ({ ...it, removed: true })), ...values];
+/**
+ * A plan's charges add up, so those that were not typed as text stay.
+ * @type {(slot: Slot, values: Value[]) => Value[]}
+ */
+function replaced(slot, values) {
+  const addsUp = ["priceSpecification", "addOn"].includes(localName(slot.field.property));
+  return [...slot.values.map((it) => (addsUp && !needsReading(slot, it) ? it : { ...it, removed: true })), ...values];
+}
 
 /**
  * Records the first item of a text in its group. Each further one, as in "ISO 27001; C5", becomes another group
@@ -131,7 +146,8 @@ function record(readings, parent, group, [first, ...further]) {
   for (const slot of group.slots) {
     const values = valuesFor(first, slot);
     const isLowestPrice = localName(slot.field.property) === "price" && filledIn(first, "minPrice").length > 0;
-    if (values.length > 0 || isLowestPrice) readings.set(slot, replaced(slot, values));
+    const wasRead = localName(slot.field.property) === "priceSpecification" && slot.values.some((it) => needsReading(slot, it));
+    if (values.length > 0 || isLowestPrice || wasRead) readings.set(slot, replaced(slot, values));
   }
   for (const item of further) {
     const slots = group.slots.map((slot) => {
