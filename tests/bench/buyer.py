@@ -23,7 +23,24 @@ SEARCHES = [
     "category:storage hosting-only:DE,FR price:<100EUR/month",
     "certified:secnumcloud exit:stated price:<100EUR/month",
     "category:storage sort:price",
+    "monthly:<100EUR sort:monthly",
+    "hosting-only:EU monthly:<100EUR min-term:<=1 sort:monthly",
 ]
+
+
+def prices(rng):
+    """A third are hourly, and one in twenty has a price that ends on some day."""
+    amount = rng.randint(1, 500)
+    running = (str(amount), "EUR", "month")
+    if rng.randrange(3) == 0:
+        running = (f"{amount / 730:.4f}", "EUR", "hour")
+    plans = cloud.costs([("20", "EUR", "once"), running], [(str(amount + 50), "EUR", "month")])
+    if rng.randrange(20) == 0:
+        plans["schema:offers"][0]["schema:priceValidUntil"] = (
+            f"{rng.randint(2024, 2032)}-{rng.randint(1, 12):02}-{rng.randint(1, 28):02}")
+    else:
+        del plans["schema:offers"][1]
+    return plans
 
 
 def offer(number, rng):
@@ -36,7 +53,7 @@ def offer(number, rng):
         cloud.certified(*({"name": name, "expires": f"{rng.randint(2024, 2032)}-"
                            f"{rng.randint(1, 12):02}-{rng.randint(1, 28):02}"}
                           for name in rng.sample(SCHEMES, 3))),
-        cloud.costs([("20", "EUR", "once"), (str(rng.randint(1, 500)), "EUR", "month")]),
+        prices(rng),
         {"gx:dataPortability": {"gx:means": "S3 API", "gx:deletionTimeframe": "30 days"}},
         kind=f"gx:{rng.choice(CLASSES)}ServiceOffering")
 
