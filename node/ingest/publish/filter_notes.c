@@ -14,8 +14,8 @@ static void report_unread(const struct fc_reporter *reporter, const char *key,
         [FC_UNREAD_JURISDICTION] =
             "must be in the set of jurisdiction-only; state each party's country",
         [FC_UNREAD_CERTIFICATE] = "voids the certificate; give only its name, status and dates",
-        [FC_UNREAD_PRICE] = "keeps its plan out of the monthly cost or all price filters; state "
-                            "only the conditions that the manual lists",
+        [FC_UNREAD_PRICE] =
+            "keeps its plan out of price filters; state only the conditions that the manual lists",
         [FC_UNREAD_LIFECYCLE] = "makes its lifecycle unknown; use a status such as \"active\""};
     fc_report_note(reporter, "warning: %s: not understood: \"%s\" in %s %s", key, unread->text,
                    unread->path, effects[unread->fact]);

@@ -1,6 +1,7 @@
 #!/bin/bash
 # A query for a level finds only that level, whether a register attests it or an offer claims it.
 # With RELEASED, a node of that release takes each row for its scheme's family.
+# shellcheck disable=SC2154 # labels.sh sets the governors
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/labels.sh
 . "$(dirname "$0")/../labels.sh"

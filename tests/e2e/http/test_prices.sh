@@ -1,6 +1,7 @@
 #!/bin/bash
 # No trick or accident makes an offer look cheaper, and every interface shows a price's conditions.
 # With RELEASED, the offers are published on a node of that release.
+# shellcheck disable=SC2154 # cloud_offers.sh sets $cloud
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/cloud_offers.sh
 . "$(dirname "$0")/../cloud_offers.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Every site and party of an offer counts, wherever it is stated. The provider and the buyer are told
 # what was not understood.
+# shellcheck disable=SC2154 # cloud_offers.sh sets $cloud
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/cloud_offers.sh
 . "$(dirname "$0")/../cloud_offers.sh"
