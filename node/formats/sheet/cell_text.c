@@ -2,6 +2,7 @@
 
 #include <strings.h>
 
+#include "node/formats/sheet/attribute_cells.h"
 #include "node/formats/sheet/plan.h"
 #include "node/formats/table/workbook.h"
 #include "store/model/document/country.h"
@@ -311,12 +312,15 @@ const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
     /* The licence and the files' fields are rendered further down. The token is added by the
      * export, and the minimum term is part of the price's text. */
     for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++) {
-        if (field == FC_COL_LICENCE || field == FC_COL_MIN_TERM || field == FC_COL_TOKEN ||
-            fc_sheet_is_file_field(field))
+        if (field == FC_COL_LICENCE || field == FC_COL_MIN_TERM || field == FC_COL_ATTRIBUTE ||
+            field == FC_COL_TOKEN || fc_sheet_is_file_field(field))
             continue;
         if (kind == FC_SHEET_SERVICE || !fc_sheet_is_service_field(field))
             render_field(&renderer, model->subject, field);
     }
+    for (unsigned i = 0; kind == FC_SHEET_SERVICE && i < FC_ATTRIBUTES; i++)
+        add_cell(&renderer, FC_COL_ATTRIBUTE, fc_attributes[i].name,
+                 fc_sheet_render_attribute(model, (enum fc_attribute)i));
     /* An API or a service without files has the format on the offer itself. */
     if (kind != FC_SHEET_DATASET && !file)
         render_field(&renderer, model->subject, FC_COL_FORMAT);

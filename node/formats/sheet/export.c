@@ -10,6 +10,7 @@
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/writer.h"
 #include "store/core/record/part.h"
+#include "store/model/description/attributes.h"
 #include "store/util/append.h"
 #include "store/util/json/json.h"
 #include "store/util/list.h"
@@ -156,6 +157,9 @@ static int compare_slots(const void *a, const void *b, void *slots)
 {
     const struct fc_sheet_slot *left = (struct fc_sheet_slot *)slots + *(const uint16_t *)a;
     const struct fc_sheet_slot *right = (struct fc_sheet_slot *)slots + *(const uint16_t *)b;
+    if (left->field == FC_COL_ATTRIBUTE && right->field == FC_COL_ATTRIBUTE)
+        return (int)fc_attribute_named(fc_span_str(left->language)) -
+               (int)fc_attribute_named(fc_span_str(right->language));
     return left->field != right->field ? position_of(left->field) - position_of(right->field)
                                        : strcasecmp(left->language, right->language);
 }
@@ -258,6 +262,9 @@ enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, enum fc_sheet_
         writer.separator =
             fc_local_has_decimal_comma(fc_heading_language_tag(language_index)) ? ';' : ',';
 
+    for (unsigned i = 0; export->entry_count == 0 && i < FC_ATTRIBUTES; i++)
+        buffer_rendered_cell(
+            export, &(struct fc_sheet_text){NULL, FC_COL_ATTRIBUTE, fc_attributes[i].name, "", 0});
     size_t count = choose_columns(export, order);
     if (write_headings(export, order, count, language_index, &writer) != FC_OK)
         return FC_E_NOMEM;
@@ -287,7 +294,7 @@ void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *l
     const int language = fc_heading_language(locale->language);
     char heading[FC_HEADING_BYTES];
     fc_json_array(json, "columns");
-    for (enum fc_sheet_field_id id = 0; id < FC_COL_TOKEN; id++) {
+    for (enum fc_sheet_field_id id = 0; id < FC_COL_ATTRIBUTE; id++) {
         const struct fc_sheet_field *field = &fc_sheet_fields[id];
         /* `via` is the link from the offer to the node that the column describes. It is not given
          * for the buyers' fields: a column such as "Headquarters" or "Price unit" cannot supply a

@@ -175,5 +175,7 @@ const struct fc_sheet_field fc_sheet_fields[FC_COLS] = {
     [FC_COL_VALID_UNTIL] = {{SCHEMA "validThrough", " validThrough validUntil expires "},
                             FC_VALUE_DATE},
     [FC_COL_MIN_TERM] = {{SCHEMA "eligibleDuration"}, FC_VALUE_NOTE},
+    [FC_COL_VARIANT_OF] = {{SCHEMA "isVariantOf", " isVariantOf "}, FC_VALUE_OFFER},
+    [FC_COL_ATTRIBUTE] = {{SCHEMA "additionalProperty", " additionalProperty "}, FC_VALUE_PLAIN},
     [FC_COL_TOKEN] = {{""}, FC_VALUE_PLAIN},
 };

@@ -66,7 +66,9 @@ enum fc_sheet_field_id {
     FC_COL_STATUS,
     FC_COL_VALID_FROM,
     FC_COL_VALID_UNTIL,
-    FC_COL_MIN_TERM, /* of the plans under "Price". Exports show it there, so it is only read. */
+    FC_COL_MIN_TERM,   /* of the plans under "Price". Exports show it there, so it is only read. */
+    FC_COL_VARIANT_OF, /* only services have this and the next */
+    FC_COL_ATTRIBUTE,  /* see attribute_cells.h */
     /* Not a property. An export writes a token here, with which an import detects that the entry
      * has changed since (row_token.c). */
     FC_COL_TOKEN,
@@ -79,6 +81,7 @@ enum fc_sheet_value_type {
     FC_VALUE_TEXT,  /* may have a language */
     FC_VALUE_URL,
     FC_VALUE_EMAIL,
+    FC_VALUE_OFFER, /* the ID of another row, or the key of an entry */
     FC_VALUE_DATE,
     FC_VALUE_BYTES,
     FC_VALUE_PRICE,
@@ -143,7 +146,7 @@ static inline bool fc_sheet_makes_promise(enum fc_sheet_field_id id)
 /* The buyers' fields that datasets and APIs do not have. */
 static inline bool fc_sheet_is_service_field(enum fc_sheet_field_id id)
 {
-    return id >= FC_COL_CATEGORY && id <= FC_COL_VALID_UNTIL;
+    return id >= FC_COL_CATEGORY && id < FC_COL_TOKEN && id != FC_COL_MIN_TERM;
 }
 
 /* Whether the field's values are parsed and rendered by the functions in service.h. */

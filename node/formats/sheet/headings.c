@@ -5,6 +5,7 @@
 
 #include "node/formats/sheet/service.h"
 #include "node/formats/table/workbook.h"
+#include "store/model/description/attributes.h"
 #include "store/rdf/graph/rdf.h"
 #include "store/util/ascii.h"
 #include "store/util/quick_hash.h"
@@ -23,6 +24,17 @@ static const struct {
 _Static_assert(sizeof headings / sizeof headings[0] == FC_HEADING_LANGUAGES * FC_COLS,
                "headings.txt must list every field in every language");
 
+/* The same for attributes, whose names are in the place of the field's. */
+static const struct {
+    const char *language, *attribute, *names;
+} attribute_headings[] = {
+#include "attribute_headings.inc"
+};
+
+enum { ATTRIBUTE_HEADINGS = sizeof attribute_headings / sizeof attribute_headings[0] };
+_Static_assert(ATTRIBUTE_HEADINGS == FC_HEADING_LANGUAGES * FC_ATTRIBUTES,
+               "attribute_headings.txt must list every attribute in every language");
+
 static const char *first_name(size_t language, size_t field)
 {
     return headings[language * FC_COLS + field].names + 1;
@@ -34,6 +46,7 @@ static struct slot {
     uint32_t languages; /* 0 in a free slot */
     uint8_t field;
     bool synonym;
+    const char *attribute; /* its name, for FC_COL_ATTRIBUTE */
 } slots[SLOTS];
 
 static pthread_once_t once = PTHREAD_ONCE_INIT;
@@ -99,11 +112,33 @@ static void add_all_names(bool synonyms)
             add_names(i, field, synonyms);
 }
 
+static void add_attribute_name(struct fc_span name, size_t row, bool is_synonym)
+{
+    struct slot *slot = slot_of(name);
+    if (!slot->languages)
+        *slot =
+            (struct slot){name, 0, FC_COL_ATTRIBUTE, is_synonym, attribute_headings[row].attribute};
+    if (slot->attribute)
+        slot->languages |= 1U << row / FC_ATTRIBUTES;
+}
+
+static void add_attribute_names(void)
+{
+    for (size_t i = 0; i < ATTRIBUTE_HEADINGS; i++) {
+        bool is_synonym = false;
+        for (struct fc_span rest = fc_span_str(attribute_headings[i].names + 1); rest.len > 0;
+             is_synonym = true)
+            add_attribute_name(fc_span_take(&rest, '|'), i, is_synonym);
+        add_attribute_name(fc_span_str(attribute_headings[i].attribute), i, true);
+    }
+}
+
 /* The templates' names are added first, so that they take precedence over synonyms. */
 static void fill_slots(void)
 {
     add_all_names(false);
     add_all_names(true);
+    add_attribute_names();
 }
 
 static bool find_name(struct fc_span name, struct fc_heading *heading)
@@ -114,7 +149,9 @@ static bool find_name(struct fc_span name, struct fc_heading *heading)
             name = fc_span(name.data + strlen(prefixes[i]), name.len - strlen(prefixes[i]));
     const struct slot *slot = slot_of(name);
     *heading = (struct fc_heading){slot->field, slot->synonym, slot->languages, "", ""};
-    return slot->languages != 0;
+    if (slot->attribute)
+        (void)snprintf(heading->tag, sizeof heading->tag, "%s", slot->attribute);
+    return slot->languages != 0 && (slot->field != FC_COL_ATTRIBUTE || slot->attribute);
 }
 
 /* Like find_name, but ignores filler words: "Name of the dataset" is a synonym of whatever "Name"
@@ -217,7 +254,8 @@ static bool find_with_note(const char *text, struct fc_heading *heading)
     struct fc_heading full_match;
     return strpbrk(text, "([") && find_name(fc_span_str(text), &full_match) &&
            fc_sheet_is_buyers_field(full_match.field) &&
-           find_with_suffix(text, find_name, heading) && heading->field != full_match.field;
+           find_with_suffix(text, find_name, heading) &&
+           (heading->field != full_match.field || heading->field == FC_COL_ATTRIBUTE);
 }
 
 /* Returns the period that a word such as "Monthly", or the "Monats" of "Monatspreis", names. */
@@ -285,11 +323,24 @@ int fc_heading_language(const char *tag)
     return -1;
 }
 
+static char *write_attribute(enum fc_attribute attribute, int language, char out[FC_HEADING_BYTES])
+{
+    const char *name = attribute_headings[((size_t)language * FC_ATTRIBUTES) + attribute].names + 1;
+    const char *unit = fc_attributes[attribute].unit == FC_UNIT_WEEKLY_HOURS
+                           ? ""
+                           : fc_attribute_unit_symbol(attribute);
+    (void)snprintf(out, FC_HEADING_BYTES, "%.*s%s%s%s", (int)strcspn(name, "|"), name,
+                   unit[0] ? " (" : "", unit, unit[0] ? ")" : "");
+    return out;
+}
+
 char *fc_heading_write(enum fc_sheet_field_id field, int language, const char *tag,
                        char out[FC_HEADING_BYTES])
 {
     const char *name = first_name(language, field);
     const char *before_tag = "", *after_tag = "";
+    if (field == FC_COL_ATTRIBUTE && fc_attribute_named(fc_span_str(tag)) < FC_ATTRIBUTES)
+        return write_attribute(fc_attribute_named(fc_span_str(tag)), language, out);
     if (is_plain_tag(tag)) {
         before_tag = " (";
         after_tag = ")";

@@ -17,6 +17,7 @@
 
 #include "node/formats/sheet/reading.h"
 #include "store/model/document/text.h"
+#include "store/util/append.h"
 #include "store/util/crypto.h"
 #include "store/util/hash_map.h"
 #include "store/util/quick_hash.h"
@@ -144,6 +145,11 @@ static const char *compose_key(struct grouping *grouping, const char *infix, con
     return grouping->key.failed ? "" : (const char *)grouping->key.data;
 }
 
+static const char *base_of(const struct fc_sheet_reading *reading)
+{
+    return reading->options->base ? reading->options->base : DEFAULT_BASE;
+}
+
 /* Whether an entry is published under the key. `sink->get_published` looks it up. FC_E_WITHHELD
  * means that the entry exists, but was blocked and its document deleted. */
 static bool entry_exists(struct grouping *grouping, const char *key)
@@ -165,6 +171,17 @@ static const char *key_of_id(struct grouping *grouping, const char *id)
     if (fc_sheet_is_iri(id) || entry_exists(grouping, id))
         return id;
     return compose_key(grouping, "", id);
+}
+
+const char *fc_sheet_key_of_id(struct fc_sheet_reading *reading, const char *id)
+{
+    struct grouping grouping = {.reading = reading, .base = base_of(reading)};
+    struct fc_buf key = {0};
+    fc_buf_text(&key, key_of_id(&grouping, id));
+    if (reading->model.err == FC_OK)
+        reading->model.err = grouping.err;
+    fc_buf_finish(&grouping.key);
+    return fc_sheet_adopt_buf(&reading->model, &key);
 }
 
 static const char *stored_key(const struct grouping *grouping, uint32_t key)
@@ -592,8 +609,7 @@ static void report_ignored(struct fc_sheet_reading *reading, size_t row)
 
 enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading)
 {
-    struct grouping grouping = {
-        .reading = reading, .base = reading->options->base ? reading->options->base : DEFAULT_BASE};
+    struct grouping grouping = {.reading = reading, .base = base_of(reading)};
     reading->next_rows = calloc(reading->book.row_count, sizeof *reading->next_rows);
     grouping.err = reading->next_rows ? FC_OK : FC_E_NOMEM;
     store_key(&grouping, ""); /* reserves offset 0, which means no key */

@@ -12,6 +12,7 @@
  * missing column leaves it alone. */
 #include "node/formats/sheet/offer_fields.h"
 
+#include "node/formats/sheet/attribute_cells.h"
 #include "node/formats/sheet/offer_cells.h"
 #include "node/formats/sheet/offer_price.h"
 #include "node/formats/sheet/price_cells.h"
@@ -361,13 +362,24 @@ static void patch_plans(struct fc_sheet_reading *reading)
                              reading->merged.cells[slot]);
 }
 
-/* The default publisher applies to a new offer. It also keeps an empty cell from removing the
- * publisher of an offer that a sheet created. */
+static void patch_attributes(struct fc_sheet_reading *reading)
+{
+    for (size_t i = 0; i < reading->slot_count; i++) {
+        const struct fc_sheet_slot *slot = &reading->slots[i];
+        if (slot->field == FC_COL_ATTRIBUTE && reading->merged.has_column[i] &&
+            fc_sheet_apply_attribute(reading, fc_attribute_named(fc_span_str(slot->language)),
+                                     reading->merged.cells[i]))
+            fc_sheet_record_change(reading, slot->heading);
+    }
+}
+
+/* The default publisher applies to a new offer, unless it is a size, which inherits its service's.
+ * It also keeps an empty cell from removing the publisher of an offer that a sheet created. */
 static bool takes_default_publisher(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_model *model = &reading->model;
     if (reading->is_new)
-        return true;
+        return !fc_sheet_cells_of(reading, &reading->merged, FC_COL_VARIANT_OF);
     const int slot = fc_sheet_slot_of(reading, FC_COL_PUBLISHER);
     const bool has_column = slot >= 0 && reading->merged.has_column[slot];
     return model->origin == FC_ORIGIN_SHEET && has_column &&
@@ -379,7 +391,7 @@ static bool is_plain_field(enum fc_sheet_field_id field)
 {
     return !fc_sheet_fields[field].via && !fc_sheet_is_file_field(field) && field != FC_COL_TYPE &&
            field != FC_COL_LICENCE && field != FC_COL_PLANS && field != FC_COL_MIN_TERM &&
-           field != FC_COL_TOKEN;
+           field != FC_COL_ATTRIBUTE && field != FC_COL_TOKEN;
 }
 
 static void patch_subject(struct fc_sheet_reading *reading)
@@ -408,6 +420,7 @@ static void patch_subject(struct fc_sheet_reading *reading)
     if (is_service) {
         patch_nested(reading, fc_sheet_fields[FC_COL_SEAT].via);
         check_offices(reading);
+        patch_attributes(reading);
         patch_nested(reading, fc_sheet_fields[FC_COL_EXIT_MEANS].via);
         fc_sheet_mark_unread_columns(reading);
     }

@@ -105,6 +105,10 @@ bool fc_sheet_parse_item(struct fc_sheet_reading *reading, enum fc_sheet_field_i
         *value = fc_sheet_link_to(fc_sheet_node(model, text, typed ? field->property.range : NULL));
         return text != NULL;
     }
+    if (field->type == FC_VALUE_OFFER) {
+        *value = fc_sheet_link_to(fc_sheet_node(model, fc_sheet_key_of_id(reading, item), NULL));
+        return true;
+    }
     if (field->type == FC_VALUE_DATE) {
         text = fc_sheet_parse_date_or_number(reading, cell, id, cell->text);
         datatype = text ? fc_local_date_type(text) : "";

@@ -166,6 +166,9 @@ FC_MUST_USE enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading);
 /* Fills `groups` and gives each its key. Returns the sink's errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading);
 
+/* Returns the key of the offer with this ID. The model owns it. */
+const char *fc_sheet_key_of_id(struct fc_sheet_reading *reading, const char *id);
+
 /* Whether an ID is an HTTP(S) URL, a URN or a DID, and so serves as a key unchanged. */
 bool fc_sheet_is_iri(const char *text);
 

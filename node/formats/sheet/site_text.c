@@ -4,18 +4,11 @@
 #include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service_words.h"
 #include "store/model/codes/gazetteer.h"
+#include "store/model/codes/towns.h"
 #include "store/model/document/country.h"
 #include "store/util/ascii.h"
-#include "store/util/text/words.h"
 
 enum { TOWN_BYTES = 60, TOWN_WORDS = 4 };
-
-/* The names are folded, and stand between bars. */
-static const struct {
-    const char *country, *names;
-} towns[] = {
-#include "towns.inc"
-};
 
 /* The countries' codes that are also those of a US state or a Canadian province. */
 static bool is_state_code(const char *code)
@@ -48,14 +41,10 @@ static void note_place(void *listing, const struct fc_gazetteer_place *place)
 static struct listing find_town(struct fc_span town, const char *country)
 {
     struct listing listing = {.country = country};
-    char key[TOWN_BYTES + 3] = "|";
-    if (town.len == 0 || town.len > TOWN_BYTES || memchr(town.data, '|', town.len) ||
-        memchr(town.data, ':', town.len))
+    if (town.len == 0 || town.len > TOWN_BYTES || memchr(town.data, ':', town.len))
         return listing;
-    memcpy(key + 1 + fc_fold(town, key + 1, TOWN_BYTES), "|", 2);
-    for (size_t i = 0; i < sizeof towns / sizeof towns[0]; i++)
-        if (strstr(towns[i].names, key))
-            note_country(&listing, towns[i].country);
+    note_country(&listing, fc_town_find(town, country).country);
+    note_country(&listing, fc_town_find(town, NULL).country);
     fc_gazetteer_each_match(town, note_place, &listing);
     return listing;
 }

@@ -7,6 +7,7 @@
 #include "store/derived/offers/assembly.h"
 
 #include "store/index/analyser/identifier_terms.h"
+#include "store/model/description/inheritance.h"
 #include "store/model/document/graft.h"
 
 /* The entry that an IRI resolves to in one feed. Offers share their company and addresses, so a run
@@ -26,6 +27,7 @@ struct search {
     struct fc_offer_run *run;
     const struct fc_hash *participant;
     const char *iri;
+    bool is_service;             /* of a size, which inherits from it */
     struct fc_offer_job lookups; /* only collects the watched names */
     struct fc_arena scratch;
 };
@@ -73,7 +75,12 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
         return err == FC_E_NOMEM ? err : FC_E_MISSING;
 
     const struct fc_stmt_node *node = find_node_for_iri(&document, search->iri, stored->key);
-    err = node ? fc_graft_pack(&document.statements, node, &packed) : FC_E_MISSING;
+    if (!search->is_service)
+        err = node ? fc_graft_pack(&document.statements, node, NULL, &packed) : FC_E_MISSING;
+    else if (node == document.about.node || strcmp(stored->key, search->iri) == 0)
+        err = fc_inheritance_pack(&document, &packed);
+    else
+        err = FC_E_MISSING;
     if (err == FC_OK) {
         struct fc_linked_entry *entry = &out->target.entry;
         entry->statements = copy_to_arena(search->run, fc_buf_span(&packed), &err);
@@ -190,9 +197,10 @@ static enum fc_err find_by_subject(struct search *search, struct target *out)
 }
 
 static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *participant,
-                               const char *iri, struct target *out)
+                               const char *iri, bool is_service, struct target *out)
 {
-    struct search search = {.run = run, .participant = participant, .iri = iri};
+    struct search search = {
+        .run = run, .participant = participant, .iri = iri, .is_service = is_service};
     const size_t before_fragment = strcspn(iri, "#");
     *out = (struct target){0};
     enum fc_err err = find_by_key(&search, fc_span_str(iri), out);
@@ -215,16 +223,17 @@ static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *p
 
 /* Resolves an IRI through the run's cache. `*out` is valid until the next call. */
 static enum fc_err resolve_link(struct fc_offer_run *run, struct fc_offer_job *job,
-                                const struct fc_hash *participant, const char *iri,
+                                const struct fc_hash *participant, const char *iri, bool is_service,
                                 struct target **out)
 {
     const struct fc_hash hash =
-        fc_hash2("fedcat.link.1", fc_span(participant->b, sizeof participant->b), fc_span_str(iri));
+        fc_hash2(is_service ? "fedcat.service.1" : "fedcat.link.1",
+                 fc_span(participant->b, sizeof participant->b), fc_span_str(iri));
     const struct fc_span key = fc_span(hash.b, sizeof hash.b);
     enum fc_err err = FC_OK;
     if (!fc_hash_map_get(&run->links, key)) {
         struct target target;
-        err = search_feed(run, participant, iri, &target);
+        err = search_feed(run, participant, iri, is_service, &target);
         if (err == FC_OK)
             err = fc_hash_map_add(&run->links, key, &target, sizeof target);
     }
@@ -246,13 +255,13 @@ struct assembler {
 
 /* The describer's callback for a link. Returns false if the IRI resolves to nothing, or to the
  * entry itself. */
-static bool find_linked(void *ctx, const char *iri, struct fc_linked_entry *out)
+static bool find_linked(void *ctx, const char *iri, bool is_service, struct fc_linked_entry *out)
 {
     struct assembler *assembler = ctx;
     struct target *target = NULL;
     if (assembler->err == FC_OK)
         assembler->err = resolve_link(assembler->run, assembler->job,
-                                      &assembler->stored->participant, iri, &target);
+                                      &assembler->stored->participant, iri, is_service, &target);
     if (!target || !target->layer || fc_span_eq(target->entry.key, assembler->stored->entry.key))
         return false;
     *out = target->entry;
@@ -283,7 +292,7 @@ enum fc_err fc_assembly_linked_credentials(struct fc_offer_run *run, struct fc_o
     struct target *target = NULL;
     struct fc_stored_entry stored;
     *out = (struct fc_signed_credentials){0};
-    enum fc_err err = resolve_link(run, job, participant, iri, &target);
+    enum fc_err err = resolve_link(run, job, participant, iri, false, &target);
     if (err != FC_OK || !target->layer)
         return err;
     if (!target->has_credentials) {
@@ -295,4 +304,15 @@ enum fc_err fc_assembly_linked_credentials(struct fc_offer_run *run, struct fc_o
     }
     *out = target->credentials;
     return err;
+}
+
+enum fc_err fc_assembly_read_service(struct fc_offer_run *run, const struct fc_hash *participant,
+                                     const char *iri, struct fc_arena *arena,
+                                     struct fc_stored_entry *out)
+{
+    struct target *target = NULL;
+    const enum fc_err err = resolve_link(run, NULL, participant, iri, true, &target);
+    if (err != FC_OK || !target->layer)
+        return err == FC_OK ? FC_E_MISSING : err;
+    return fc_layer_read(target->layer, target->doc, SIZE_MAX, arena, out);
 }

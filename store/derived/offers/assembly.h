@@ -30,4 +30,11 @@ FC_MUST_USE enum fc_err fc_assembly_linked_credentials(struct fc_offer_run *run,
                                                        const char *iri,
                                                        struct fc_signed_credentials *out);
 
+/* Reads the entry from which the sizes of the service `iri` inherit. FC_E_MISSING if there is none.
+ */
+FC_MUST_USE enum fc_err fc_assembly_read_service(struct fc_offer_run *run,
+                                                 const struct fc_hash *participant, const char *iri,
+                                                 struct fc_arena *arena,
+                                                 struct fc_stored_entry *out);
+
 #endif

@@ -25,6 +25,7 @@ static int compare_attestations(const void *a, const void *b)
 {
     const struct fc_attestation *left = a, *right = b;
     const int orders[] = {compare_numbers(left->problem, right->problem),
+                          compare_numbers(left->caveats, right->caveats),
                           compare_numbers(right->until_ms - 1, left->until_ms - 1),
                           compare_texts(left->scheme ? left->scheme->code : NULL,
                                         right->scheme ? right->scheme->code : NULL),
@@ -185,9 +186,45 @@ static enum fc_err examine_offer_names(struct fc_attester *attester)
     return examine_evidence_under(attester, fc_offer_name_of_holder(participant));
 }
 
+static const char *family_of(const struct fc_code *scheme)
+{
+    return scheme->family ? scheme->family : scheme->code;
+}
+
+static bool is_same_claim(const struct fc_attestation *a, const struct fc_attestation *b)
+{
+    return a->kind != FC_ATTESTATION_PROVIDER && compare_texts(a->issuer, b->issuer) == 0 &&
+           a->problem < FC_PROBLEM_SIGNATURE && a->scheme && b->scheme &&
+           strcmp(family_of(a->scheme), family_of(b->scheme)) == 0;
+}
+
+/* What an issuer says about the size itself goes before what it says about the service, also if it
+ * has withdrawn that. Rows that name only the provider have been found for the size already. */
+static enum fc_err add_inherited(struct fc_attester *attester)
+{
+    const size_t own_count = attester->found.len / sizeof(struct fc_attestation);
+    struct fc_attestations inherited;
+    const enum fc_err err =
+        fc_attestations_unpack(attester->inherited, attester->arena, &inherited);
+    for (uint32_t i = 0; err == FC_OK && i < inherited.count; i++) {
+        const struct fc_attestation *own =
+            (const struct fc_attestation *)(void *)attester->found.data;
+        struct fc_attestation attestation = inherited.items[i];
+        bool is_superseded = attestation.kind == FC_ATTESTATION_PROVIDER;
+        for (size_t k = 0; k < own_count && !is_superseded; k++)
+            is_superseded = is_same_claim(&own[k], &attestation);
+        attestation.caveats |= 1U << FC_CAVEAT_VIA_SERVICE;
+        if (!is_superseded)
+            fc_buf_append(&attester->found, &attestation, sizeof attestation);
+    }
+    return err;
+}
+
 enum fc_err fc_attest_offer(struct fc_attester *attester)
 {
     enum fc_err err = examine_offer_names(attester);
+    if (err == FC_OK && attester->inherited.len > 0)
+        err = add_inherited(attester);
     if (err == FC_OK)
         err = pack_attestations(&attester->found, &attester->job->attestations);
     fc_buf_finish(&attester->found);

@@ -24,7 +24,8 @@ struct fc_attester {
      * participant is attested instead of an offer. */
     const struct fc_document *document;
     struct fc_arena *arena;
-    struct fc_buf found; /* an array of struct fc_attestation */
+    struct fc_span inherited; /* for a size: the packed attestations of its service; may be empty */
+    struct fc_buf found;      /* an array of struct fc_attestation */
 };
 
 /* Finds the offer's attestations, and packs them into `job->attestations`. Also records in

@@ -18,6 +18,7 @@
 #include "store/derived/offers/evidence_job.h"
 #include "store/derived/offers/survey.h"
 #include "store/derived/offers/trust.h"
+#include "store/derived/offers/variants.h"
 #include "store/index/postings/observer.h"
 #include "store/index/postings/supplements.h"
 #include "store/util/sorted.h"
@@ -207,9 +208,13 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
         document.about.has_evidence ||
         fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
     err = fc_evidence_job_run(run, job, carries_evidence ? stored : NULL, arena);
+    struct fc_attester attester = {
+        .run = run, .job = job, .stored = stored, .document = &document, .arena = arena};
+    if (err == FC_OK)
+        err = fc_variant_service_attestations(run, job, &stored->participant, &document.about,
+                                              &attester.inherited);
     if (err == FC_OK && can_be_attested(&document))
-        err = fc_attest_offer(&(struct fc_attester){
-            .run = run, .job = job, .stored = stored, .document = &document, .arena = arena});
+        err = fc_attest_offer(&attester);
     fc_document_finish(&document);
     return err;
 }

@@ -35,8 +35,9 @@ struct fc_offer_run {
     struct fc_issuers issuers;
     struct fc_offer_triggers triggers;
     struct fc_desc_cache *description_cache; /* may be NULL */
-    struct fc_arena arena;                   /* backs `links` and `lists` */
-    struct fc_hash_map links, lists;         /* caches of resolved links and of status lists */
+    struct fc_arena arena;                   /* backs the caches */
+    struct fc_hash_map links, lists,
+        services; /* caches of links, status lists and the services of sizes */
 };
 
 /* Opens a run on a public replica or an attached view, whose index must be ready. `checks` may be

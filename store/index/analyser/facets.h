@@ -6,6 +6,7 @@
 #define FC_STORE_INDEX_ANALYSER_FACETS_H
 
 #include "store/model/codes/codes.h"
+#include "store/model/description/attributes.h"
 
 struct fc_facet_definition {
     /* Identifies the facet in the control protocol. It never changes, so a new facet takes the next
@@ -155,8 +156,10 @@ enum fc_facet {
 enum {
     FC_FACETS_INDEXED = FC_FACET_CONFORMS,
     FC_FACETS = FC_FACET_RESTRICTED + 1,
-    FC_FACETS_ALL = (1 << FC_FACETS) - 1,
 };
+
+_Static_assert(FC_FACETS <= 30, "a mask of facets must fit an int: make an attribute instead");
+enum { FC_FACETS_ALL = (1 << FC_FACETS) - 1 };
 
 extern const struct fc_facet_definition fc_facets[FC_FACETS];
 
@@ -177,9 +180,15 @@ uint32_t fc_facets_from_numbers(uint32_t numbers);
       "what a month of continuous use costs: a range such as `<50EUR` or `10..50CHF`")             \
     X(MIN_TERM, "min-term", "",                                                                    \
       "the minimum term in months of the plan with that cost; `<=1` means no commitment")
+#define FC_FILTER_MACHINE_TABLE(X)                                                                 \
+    X(NEAR, "near", "",                                                                            \
+      "a site within 50 km of a town, or as in `Leipzig+100km` or `51.34/12.37+10km`")             \
+    X(VARIANT_OF, "variant-of", "", "the sizes of the service with this IRI")                      \
+    FC_ATTRIBUTE_TABLE(X)
 #define FC_FILTER_TABLE(X)                                                                         \
     FC_FILTER_DATE_TABLE(X)                                                                        \
     FC_FILTER_COST_TABLE(X)                                                                        \
+    FC_FILTER_MACHINE_TABLE(X)                                                                     \
     X(BBOX, "bbox", "",                                                                            \
       "`west,south,east,north` in degrees: one of the entry's areas intersects it")
 

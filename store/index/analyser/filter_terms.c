@@ -154,5 +154,6 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     fc_place_terms_add(analyser, about);
     fc_certificate_terms_add(analyser, about);
     fc_price_terms_add(analyser, about);
+    fc_machine_terms_add(analyser, document);
     fc_range_terms_add(analyser, about);
 }

@@ -11,6 +11,9 @@ void fc_place_terms_add(struct fc_analyser *analyser, const struct fc_descriptio
 void fc_certificate_terms_add(struct fc_analyser *analyser, const struct fc_description *about);
 /* Adds whether the offer is free or paid, its currency, its amounts and its monthly cost. */
 void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_description *about);
+/* Adds a service's attributes, flavours, towns and coordinates, and its groups. */
+void fc_machine_terms_add(struct fc_analyser *analyser, const struct fc_document *document);
+
 /* Adds the entry's dates, the periods that it covers, and its bounding boxes. */
 void fc_range_terms_add(struct fc_analyser *analyser, const struct fc_description *about);
 

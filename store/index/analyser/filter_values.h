@@ -36,6 +36,10 @@ enum fc_filter_term {
     FC_FILTER_MONTHLY,       /* the rank of the monthly cost's currency, one byte */
     FC_FILTER_EARLIER_PRICE, /* see price_values.h */
     FC_FILTER_PRICE_ENDED,
+    FC_FILTER_ATTRIBUTE, /* see machine_values.h for this and the next three */
+    FC_FILTER_FLAVOUR,
+    FC_FILTER_POINT,
+    FC_FILTER_VARIANT_OF,
 };
 
 #define FC_ANY_CURRENCY "*" /* the currency of a free offer */

@@ -45,9 +45,12 @@ enum fc_column {
     FC_COLUMN_MIN_TERM,    /* fc_column_of_months */
     FC_COLUMN_SHA256,      /* fc_column_of_sha256 */
     FC_COLUMN_SUBJECT,     /* fc_column_of_subject */
+    FC_COLUMN_SERVICE,     /* of a service: hashes by which searches group it */
+    FC_COLUMN_PROVIDER,
+    FC_COLUMN_ATTRIBUTES, /* and one more for each: see machine_values.h */
 };
 
-enum { FC_COLUMNS = FC_COLUMN_SUBJECT + 1 };
+enum { FC_COLUMNS = FC_COLUMN_ATTRIBUTES + FC_ATTRIBUTES };
 
 /* Encoded terms are a header followed by items. The header is the generation (4 bytes), version
  * (8), status (1), from (4) and until (4), all big-endian. An item is a tag byte, a length byte and

@@ -18,6 +18,14 @@ const char *fc_attestation_problem_name(enum fc_attestation_problem problem)
     return problems[problem].name;
 }
 
+const char *fc_caveat_name(enum fc_caveat caveat)
+{
+#define NAME(id, name) name,
+    static const char *const names[] = {FC_CAVEAT_TABLE(NAME)};
+#undef NAME
+    return names[caveat];
+}
+
 const char *fc_attestation_kind_name(enum fc_attestation_kind kind)
 {
     static const char *const names[] = {"label", "register", "provider"};
@@ -45,6 +53,20 @@ static void pack_text(struct fc_buf *out, const char *text)
     fc_pack_bin(out, fc_span_str(text ? text : ""));
 }
 
+/* Commands of release 0.5 refuse further fields, but read the key only up to a zero. So the caveats
+ * follow one. */
+static void pack_key(struct fc_buf *out, const struct fc_attestation *attestation)
+{
+    char key[FC_KEY_BYTES_MAX + 2];
+    size_t len = strnlen(attestation->key ? attestation->key : "", FC_KEY_BYTES_MAX);
+    memcpy(key, len > 0 ? attestation->key : "", len);
+    if (attestation->caveats != 0) {
+        key[len++] = '\0';
+        key[len++] = (char)attestation->caveats;
+    }
+    fc_pack_bin(out, fc_span(key, len));
+}
+
 void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf *out)
 {
     fc_pack_array(out, PACKED_FIELDS);
@@ -61,7 +83,7 @@ void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf
     pack_text(out, attestation->scope);
     fc_pack_uint(out, attestation->edited);
     fc_pack_bin(out, fc_span(attestation->participant.b, sizeof attestation->participant.b));
-    pack_text(out, attestation->key);
+    pack_key(out, attestation);
 }
 
 static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
@@ -90,6 +112,9 @@ static void unpack_attestation(struct fc_unpack *in, struct fc_arena *arena,
     out->scope = unpack_text(in, arena);
     out->edited = fc_unpack_uint(in, 1) == 1;
     fc_unpack_fixed(in, out->participant.b, sizeof out->participant.b);
+    struct fc_unpack ahead = *in;
+    const struct fc_span key = fc_unpack_bin(&ahead, FC_CONTENT_BYTES_MAX);
+    out->caveats = key.len > 2 && key.data[key.len - 2] == 0 ? key.data[key.len - 1] : 0;
     out->key = unpack_text(in, arena);
     if (!out->key || (!out->scheme && out->problem == FC_PROBLEM_NONE))
         fc_unpack_fail(in, FC_E_FORMAT);

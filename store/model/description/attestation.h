@@ -50,6 +50,19 @@ enum fc_attestation_kind {
 
 const char *fc_attestation_kind_name(enum fc_attestation_kind kind);
 
+/* What a buyer should know about an attestation that counts: X(id, name in the API). A caveat's
+ * position is stored, so new ones go at the end. */
+#define FC_CAVEAT_TABLE(X) X(VIA_SERVICE, "via_service")
+
+enum fc_caveat {
+#define FC_CAVEAT_ID(id, name) FC_CAVEAT_##id,
+    FC_CAVEAT_TABLE(FC_CAVEAT_ID)
+#undef FC_CAVEAT_ID
+        FC_CAVEATS
+};
+
+const char *fc_caveat_name(enum fc_caveat caveat);
+
 /* The texts are borrowed, NUL-terminated, and NULL if they are not stated. */
 struct fc_attestation {
     enum fc_attestation_kind kind;
@@ -64,6 +77,7 @@ struct fc_attestation {
     uint64_t list_ms;             /* the date of the status list that was consulted; or 0 */
     const char *service, *scope;  /* a register's own name for the service, and what it covers */
     bool edited;                  /* the offer has changed since a register listed it */
+    uint8_t caveats;              /* a bit for each enum fc_caveat */
     struct fc_hash participant;   /* with `key`, identifies the entry that has the label or row */
     const char *key;
 };

@@ -22,6 +22,8 @@ struct fc_price_classes fc_desc_price_classes(const struct fc_description *about
 struct fc_monthly fc_desc_monthly(const struct fc_description *about,
                                   const struct fc_price_period *period)
 {
+    if (about->flavour_count > 0) /* no price belongs to any one of them */
+        return (struct fc_monthly){0};
     if (about->plans.count > 0)
         return period->monthly;
     return (struct fc_monthly){.is_known = about->free == FC_DESC_YES && !about->has_cost};

@@ -351,6 +351,7 @@ void fc_describe(struct fc_describer *describer)
         fc_describe_distributions(describer);
         describe_values(describer);
         fc_describe_categories(describer);
+        fc_describe_attributes(describer);
         fc_describe_price(describer);
         fc_describe_fees(describer);
         fc_describe_supporting(describer);

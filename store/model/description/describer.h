@@ -111,7 +111,12 @@ struct fc_describer {
     uint32_t visit_mark; /* increment it to start a traversal with no node visited */
     /* A restriction found in the wording of a licence or of rights, or NULL. */
     const struct fc_code *restriction;
-    bool failed; /* out of memory */
+    /* The nodes of the offer's innermost sites, from hosting.c. NULL stands for one without a node.
+     */
+    struct fc_desc_list site_nodes;
+    uint32_t own_attributes; /* a bit for each that a size states itself, and so does not inherit */
+    bool has_unknown_service; /* it is a size of a service that could not be found */
+    bool failed;              /* out of memory */
 };
 
 enum { FC_DESC_BYTES_PER_COST = 32 }; /* reading this much text spends one unit of the budget */
@@ -301,6 +306,12 @@ const char *fc_desc_country(struct fc_describer *describer, const struct fc_desc
 bool fc_desc_all_countries(struct fc_describer *describer, const struct fc_desc_node *node,
                            struct fc_desc_list *countries);
 
+/* Completes a site from its `place`, such as an address, and from the data centre that is there.
+ * Either may be NULL (site.c). */
+struct fc_desc_site fc_desc_read_site(struct fc_describer *describer,
+                                      const struct fc_desc_node *place,
+                                      const struct fc_desc_node *holder, struct fc_desc_site site);
+
 /* Returns the country code of an object that is an address or a country's name. */
 const char *fc_desc_country_of(struct fc_describer *describer, struct fc_desc_object *object);
 
@@ -340,6 +351,9 @@ void fc_describe_certificates(struct fc_describer *describer);
 void fc_describe_jurisdictions(struct fc_describer *describer); /* after the agents */
 void fc_describe_exit_terms(struct fc_describer *describer);
 void fc_describe_categories(struct fc_describer *describer); /* after the themes */
+/* attribute_reader.c. The first runs before a size inherits, and the second after the sites. */
+void fc_describe_own_attributes(struct fc_describer *describer);
+void fc_describe_attributes(struct fc_describer *describer);
 void fc_describe_dates(struct fc_describer *describer);
 void fc_describe_policy(struct fc_describer *describer);
 void fc_describe_price(struct fc_describer *describer); /* after the categories */

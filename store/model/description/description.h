@@ -10,7 +10,9 @@
 #define FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 
 #include "store/model/codes/bbox.h"
+#include "store/model/codes/towns.h"
 #include "store/model/description/attestation.h"
+#include "store/model/description/attributes.h"
 #include "store/model/description/offer_terms.h"
 #include "store/model/document/statements.h"
 #include "store/model/price/periods.h"
@@ -50,6 +52,17 @@ struct fc_desc_distribution { /* a file, or a service that gives access to the d
 
 struct fc_desc_period { /* either end may be open */
     const char *start, *end;
+};
+
+struct fc_desc_site { /* where data is stored. It has a town, or a point, or both. */
+    const char *country, *town;
+    bool has_point;
+    struct fc_point point; /* as stated, or else that of the town */
+};
+
+struct fc_desc_flavour { /* one of several sizes of a machine that one document lists */
+    const char *name;
+    struct fc_attribute_values values;
 };
 
 enum fc_desc_flag { FC_DESC_UNKNOWN, FC_DESC_NO, FC_DESC_YES };
@@ -102,6 +115,11 @@ struct fc_description {
     struct fc_desc_jurisdictions jurisdictions;
     /* the terms for leaving the service, by kind */
     struct fc_desc_strings exit_terms[FC_EXIT_TERMS];
+    struct fc_attribute_values *attributes; /* of a service; NULL if it has none */
+    const struct fc_desc_flavour *flavours; /* none, or at least two */
+    uint32_t flavour_count;
+    const char *variant_of; /* the IRI of the service that it is a size of (inheritance.h) */
+    bool has_inherited;     /* that service's statements were added */
     const struct fc_code *lifecycle;       /* NULL if it is current */
     struct fc_desc_unreads not_understood; /* the first FC_UNREAD_LISTED_MAX */
     /* The countries that the set of a filter `hosting-only` or `jurisdiction-only` must contain,
@@ -115,8 +133,10 @@ struct fc_description {
     const struct fc_bbox *bbox; /* around all of them */
     /* Where the data is stored: country codes, EEA or place names. */
     struct fc_desc_strings hosting;
-    struct fc_desc_strings site_codes;    /* of sites whose place is not stated: "fsn1" */
-    bool hosting_incomplete;              /* the country of one of its sites is unknown */
+    struct fc_desc_strings site_codes; /* of sites whose place is not stated: "fsn1" */
+    bool hosting_incomplete;           /* the country of one of its sites is unknown */
+    const struct fc_desc_site *sites;  /* its own, without those of backups and dependencies */
+    uint32_t site_count;
     const struct fc_desc_period *periods; /* the time that it covers */
     uint32_t period_count;
     const char *issued, *modified, *version;

@@ -3,6 +3,7 @@
  * row. */
 #include "store/model/description/buyer_filters.h"
 #include "store/model/description/describer.h"
+#include "store/model/description/machine_json.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/json/json.h"
@@ -176,24 +177,47 @@ static void add_main_charges(struct facts *facts, struct fc_price_periods prices
     }
 }
 
-static void add_monthly(struct facts *facts, const struct fc_price_period *period)
+/* Destroys `json`. */
+static void add_json_fact(struct facts *facts, enum fc_document_field field, struct fc_json *json,
+                          struct fc_days days)
 {
     struct fc_describer *describer = facts->describer;
-    const struct fc_monthly monthly = fc_desc_monthly(describer->result, period);
     struct fc_buf text = {0};
-    if (!monthly.is_known)
-        return;
-    struct fc_json *json = fc_json_create();
-    fc_monthly_json(json, NULL, &monthly);
     describer->failed |= fc_json_write(json, &text) != FC_OK;
     const struct fc_document_fact fact = {
-        .field = FC_FIELD_MONTHLY,
+        .field = (int)field,
         .text = describer->failed ? NULL : fc_desc_copy(describer, (char *)text.data, text.len),
-        .days = period->days};
+        .days = days};
     if (fact.text)
         fc_desc_append(describer, &facts->list, &fact, sizeof fact);
     fc_buf_finish(&text);
     fc_json_destroy(json);
+}
+
+static void add_machine(struct facts *facts, const struct fc_description *about)
+{
+    if (!fc_machine_is_described(about))
+        return;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_machine_json(json, about, true);
+    fc_json_end(json);
+    add_json_fact(facts, FC_FIELD_MACHINE, json, FC_ALL_DAYS);
+    for (uint32_t i = 0; i < about->site_count; i++)
+        if (about->sites[i].has_point)
+            add_fact(facts, FC_FIELD_POINT,
+                     fc_desc_printf(facts->describer, "%.6f %.6f", about->sites[i].point.latitude,
+                                    about->sites[i].point.longitude));
+}
+
+static void add_monthly(struct facts *facts, const struct fc_price_period *period)
+{
+    const struct fc_monthly monthly = fc_desc_monthly(facts->describer->result, period);
+    if (!monthly.is_known)
+        return;
+    struct fc_json *json = fc_json_create();
+    fc_monthly_json(json, NULL, &monthly);
+    add_json_fact(facts, FC_FIELD_MONTHLY, json, period->days);
 }
 
 static void add_monthly_costs(struct facts *facts, struct fc_price_periods prices)
@@ -265,6 +289,7 @@ void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, b
         add_fact(&facts, FC_FIELD_LICENSE, out->license);
         add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(describer->result->identifiers));
         add_strings(&facts, FC_FIELD_SOURCE, describer->result->sources);
+        add_machine(&facts, describer->result);
         add_monthly_costs(&facts, describer->result->prices);
         add_themes(&facts, out);
         add_fact(&facts, FC_FIELD_ENDPOINT, out->endpoint);

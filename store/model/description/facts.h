@@ -64,6 +64,8 @@ enum fc_document_field {
     FC_FIELD_STATUS,
     FC_FIELD_IDENTIFIER, /* by which it is recognised under another key */
     FC_FIELD_SOURCE,     /* IRIs of what it was derived from */
+    FC_FIELD_MACHINE,    /* the members of machine_json.h, as a JSON object */
+    FC_FIELD_POINT,      /* of a site: its latitude and longitude, with a space between them */
     FC_FIELD_MONTHLY,    /* the monthly cost, as JSON */
 #define FC_FACT_FIELD(id, ...) FC_FACT_##id,
     FC_FACT_TABLE(FC_FACT_FIELD)

@@ -20,7 +20,9 @@ enum { SITE_HOPS_MAX = 6, PLACE_NAME_WORDS = 5 };
 struct sites {
     /* Lists of strings. `places` has both country codes and place names. */
     struct fc_desc_list places, site_codes;
-    bool incomplete; /* the country of some site is unknown */
+    struct fc_desc_list located; /* struct fc_desc_site */
+    bool incomplete;             /* the country of some site is unknown */
+    bool is_further;             /* backups and dependencies are being added */
 };
 
 static void add_unknown(struct sites *sites, struct fc_desc_object *object)
@@ -83,9 +85,43 @@ static const char *site_text(struct fc_describer *describer, struct fc_desc_obje
     return text ? text : fc_desc_id(node);
 }
 
-/* Records the site that is one value of a location property. */
+/* Records a site's town and coordinates, if it has any. `country` may be NULL. */
+static void locate(struct fc_describer *describer, struct sites *sites,
+                   struct fc_desc_object *object, const struct fc_desc_node *holder,
+                   const char *country)
+{
+    const struct fc_desc_node *node = fc_desc_node_of(describer, object);
+    struct fc_desc_site site = {.country = country && strlen(country) == 2 ? country : NULL};
+    if (sites->is_further)
+        return;
+    if (!node && !country && object->text && fc_town_find(fc_span_str(object->text), NULL).country)
+        site.town = object->text;
+    site = fc_desc_read_site(describer, node, holder == describer->subject ? NULL : holder, site);
+    if (site.town || site.has_point)
+        fc_desc_append(describer, &sites->located, &site, sizeof site);
+}
+
+static int compare_sites(const void *left, const void *right)
+{
+    const struct fc_desc_site *a = left, *b = right;
+    const int orders[] = {fc_desc_compare(a->country, b->country),
+                          fc_desc_compare(a->town, b->town),
+                          FC_PRICE_ORDER(a->point.latitude, b->point.latitude),
+                          FC_PRICE_ORDER(a->point.longitude, b->point.longitude)};
+    for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++)
+        if (orders[i] != 0)
+            return orders[i];
+    return 0;
+}
+
+static void add_site_node(struct fc_describer *describer, const struct fc_desc_node *node)
+{
+    fc_desc_append(describer, &describer->site_nodes, (const void *)&node, sizeof(void *));
+}
+
+/* Records the site that is one value of a location property of `holder`, which may be NULL. */
 static void add_site(struct fc_describer *describer, struct sites *sites,
-                     struct fc_desc_object *object)
+                     struct fc_desc_object *object, const struct fc_desc_node *holder)
 {
     const struct fc_desc_node *node = fc_desc_node_of(describer, object);
     const char *text = site_text(describer, object, node);
@@ -105,6 +141,9 @@ static void add_site(struct fc_describer *describer, struct sites *sites,
     /* The country in the site's address is preferred to the one that its text names. Without
      * either, the text may still be a list of countries. If it is not, the site's country is
      * unknown, and the text is kept only if it is a place name or a site code. */
+    locate(describer, sites, object, holder, address_country ? address_country : country);
+    if (!holder || holder == describer->subject)
+        add_site_node(describer, node);
     if (address_country || country) {
         fc_desc_add_string(describer, &sites->places, address_country ? address_country : country);
     } else if (!text || fc_iri_ok(text)) {
@@ -135,7 +174,7 @@ static bool add_sites_of(struct fc_describer *describer, struct sites *sites,
         if (objects.count == 0 || (*property == FC_PROP_ADDRESS && !is_resource))
             continue;
         for (uint32_t i = 0; i < objects.count; i++)
-            add_site(describer, sites, &objects.items[i]);
+            add_site(describer, sites, &objects.items[i], node);
         has_site = true;
     }
     return has_site;
@@ -178,7 +217,7 @@ static bool follow_link(struct fc_describer *describer, struct sites *sites,
     const char *text = link->node ? fc_desc_id(link->node) : link->text;
     const bool is_name = link->text && !fc_iri_ok(text) && !reach.is_in_a_place;
     if (!node && is_host && (is_name || fc_desc_country_of_text(text, false))) {
-        add_site(describer, sites, link);
+        add_site(describer, sites, link, NULL);
         return true;
     }
     if (node == describer->subject)
@@ -211,6 +250,9 @@ static bool visit_node(struct fc_describer *describer, struct sites *sites,
 {
     node->visit_mark = describer->visit_mark;
     node->located = add_sites_of(describer, sites, node);
+    /* What a located data centre contains is no further site, but what a region contains is. */
+    const bool is_outermost = node->located && node != describer->subject && !reach.is_in_a_place;
+    const uint32_t sites_before = describer->site_nodes.count;
     node->is_site = node != describer->subject && (node->located || is_physical(node));
     /* A region's own address says nothing about its data centres. */
     if (fc_stmt_has_type_named(node->source, "Region"))
@@ -225,6 +267,8 @@ static bool visit_node(struct fc_describer *describer, struct sites *sites,
             if (follow_link(describer, sites, &links.items[i], reach))
                 node->located = true;
     }
+    if (is_outermost && describer->site_nodes.count == sites_before)
+        add_site_node(describer, node);
     return node->located;
 }
 
@@ -274,14 +318,19 @@ void fc_describe_hosting(struct fc_describer *describer)
     if (fc_desc_any_has(describer, FC_PROP_BACKUP) ||
         fc_desc_any_has(describer, FC_PROP_DEPENDENCY)) {
         const bool has_own_site = sites.places.count > 0;
+        sites.is_further = true;
         fc_desc_walk(describer, add_further_site, &(struct further_sites){describer, &sites});
         /* These do not say where the data itself is. */
         sites.incomplete = sites.incomplete || (!has_own_site && sites.places.count > 0);
     }
+    fc_desc_dedup(describer, &sites.located, sizeof(struct fc_desc_site), compare_sites);
+    describer->result->sites = sites.located.items;
+    describer->result->site_count = sites.located.count;
     describer->result->hosting = fc_desc_dedup_strings(describer, &sites.places);
     describer->result->site_codes = fc_desc_dedup_strings(describer, &sites.site_codes);
     /* Sites may also have been missed if the describer's work budget ran out, or if a limit kept
      * links to other entries from being followed. */
-    describer->result->hosting_incomplete =
-        sites.incomplete || describer->budget <= 0 || describer->result->links_cut;
+    describer->result->hosting_incomplete = sites.incomplete || describer->budget <= 0 ||
+                                            describer->result->links_cut ||
+                                            describer->has_unknown_service;
 }

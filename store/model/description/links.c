@@ -11,10 +11,12 @@
  * replica stops at the same link when a limit is reached.
  *
  * A second round follows the links that can only reveal further sites, parties or laws. A label
- * need not list the entries that it adds, and release 0.5 does not know it. */
+ * need not list the entries that it adds, and release 0.5 does not know it. That round begins with
+ * what a size inherits from its service (inheritance.h). */
 #include <stdlib.h>
 
 #include "store/model/codes/gazetteer.h"
+#include "store/model/description/inheritance.h"
 #include "store/model/description/walk.h"
 #include "store/model/document/country.h"
 #include "store/model/document/graft.h"
@@ -189,6 +191,8 @@ static enum link_rule rule_of(const struct assembly *assembly, const struct fc_d
         return NOT_FOLLOWED;
     if (property == FC_PROP_BACKUP || property == FC_PROP_DEPENDENCY)
         return REQUIRED;
+    if (property == FC_PROP_FLAVOUR)
+        return OPTIONAL;
     if (rules[property] != NOT_FOLLOWED)
         return rules[property];
     /* Gaia-X gives every detail of an offer a credential of its own. Elsewhere, an unknown link may
@@ -223,25 +227,26 @@ static void find_links(struct assembly *assembly, struct fc_desc_node *from, uns
     }
 }
 
-static bool find_in_supplement(struct fc_span supplement, const char *iri,
+static bool find_in_supplement(struct fc_span supplement, const char *iri, bool is_service,
                                struct fc_linked_entry *out)
 {
     while (fc_supplement_next(&supplement, out))
-        if (fc_span_eq(out->iri, fc_span_str(iri)))
+        if (fc_span_eq(out->iri, fc_span_str(iri)) && out->is_service == is_service)
             return true;
     return false;
 }
 
 /* Looks up the linked entry with this IRI: through the callback while a supplement is being built,
  * and otherwise in the stored supplement. */
-static bool find_entry(const struct fc_document_extras *extras, const char *iri,
+static bool find_entry(const struct fc_document_extras *extras, const struct link *link,
                        struct fc_linked_entry *out)
 {
+    const bool is_service = link->property == FC_PROP_VARIANT_OF;
     if (!extras)
         return false;
     if (extras->find)
-        return extras->find(extras->ctx, iri, out);
-    return find_in_supplement(extras->supplement, iri, out);
+        return extras->find(extras->ctx, link->iri, is_service, out);
+    return find_in_supplement(extras->supplement, link->iri, is_service, out);
 }
 
 static void add_copy(struct fc_describer *describer, struct fc_desc_list *list, struct fc_span text)
@@ -277,8 +282,10 @@ static void graft_entry(struct assembly *assembly, const struct link *link,
     struct fc_describer *describer = assembly->describer;
     /* The describer only reads the statements elsewhere, so const is cast away here. */
     struct fc_statements *statements = (struct fc_statements *)(uintptr_t)describer->statements;
-    const enum fc_err err = fc_graft(statements, describer->arena, link->node, link->iri,
-                                     entry->statements, assembly->is_second_round ? adds_up : NULL);
+    fc_graft_filter *filter = assembly->is_second_round ? adds_up : NULL;
+    const enum fc_err err =
+        fc_graft(statements, describer->arena, link->node, link->iri, entry->statements,
+                 entry->is_service ? fc_inheritance_adds_up : filter);
     describer->failed |= err == FC_E_NOMEM;
     assembly->graft_count++;
     assembly->grafted_bytes += entry->statements.len;
@@ -286,6 +293,7 @@ static void graft_entry(struct assembly *assembly, const struct link *link,
         leave_unresolved(assembly, link, true);
         return;
     }
+    describer->result->has_inherited |= entry->is_service;
     add_copy(describer, &assembly->keys, entry->key);
     add_copy(describer, &assembly->issuers, entry->issuer);
 }
@@ -296,7 +304,7 @@ static void follow_link(struct assembly *assembly, const struct link *link, unsi
 {
     const struct fc_document_extras *extras = assembly->describer->extras;
     struct fc_linked_entry entry;
-    if (!find_entry(extras, link->iri, &entry)) {
+    if (!find_entry(extras, link, &entry)) {
         leave_unresolved(assembly, link, false);
         return;
     }
@@ -307,6 +315,7 @@ static void follow_link(struct assembly *assembly, const struct link *link, unsi
         entry.statements.len = 0;
     /* Record the entry in the supplement that is being built, if there is one. */
     entry.is_secondary = assembly->is_second_round;
+    entry.is_service = link->property == FC_PROP_VARIANT_OF;
     if (extras->supplement_out)
         fc_supplement_append(extras->supplement_out, &entry);
     if (entry.statements.len > 0)
@@ -380,6 +389,35 @@ static void take_steps(struct assembly *assembly)
         step++;
 }
 
+/* Grafts the statements of a size's service onto the size. A service that the document describes
+ * itself need not be an entry; its countries are then leftovers. */
+static void inherit(struct assembly *assembly)
+{
+    struct fc_describer *describer = assembly->describer;
+    struct fc_description *about = describer->result;
+    const struct fc_desc_objects services =
+        fc_desc_objects_of(describer, describer->subject, FC_PROP_VARIANT_OF);
+    if (services.count == 0 || strcmp(about->kind, "service") != 0)
+        return;
+    const struct fc_desc_node *node = fc_desc_node_of(describer, services.items);
+    const char *iri =
+        node ? target_of(describer, node->source) : fc_desc_scalar(describer, services.items);
+    const bool is_described = node && (!iri || !is_reference(node));
+    const struct link link = {.iri = is_linkable_iri(iri) && services.count == 1 ? iri : NULL,
+                              .node = describer->subject->source,
+                              .property = FC_PROP_VARIANT_OF,
+                              .report_if_missing = !is_described};
+    about->variant_of = link.iri;
+    if (link.iri) {
+        fc_describe_own_attributes(describer);
+        follow_link(assembly, &link, 1);
+    }
+    describer->has_unknown_service = !about->has_inherited && (!is_described || services.count > 1);
+    about->law_unresolved |= describer->has_unknown_service;
+    if (about->has_inherited)
+        fc_desc_remap_nodes(describer);
+}
+
 /* Adds the issuers of the grafted entries to `other_issuers`, except for the offer's own. */
 static void add_linked_issuers(struct assembly *assembly)
 {
@@ -409,9 +447,12 @@ void fc_describe_links(struct fc_describer *describer)
 
     take_steps(&assembly);
     assembly.is_second_round = true;
+    if (describer->subject)
+        inherit(&assembly);
     if (describer->subject && !assembly.services_only)
         take_steps(&assembly);
 
+    fc_desc_add_string(describer, &assembly.tried, about->variant_of);
     about->has_links = assembly.tried.count > 0;
     if (!about->has_links)
         return;

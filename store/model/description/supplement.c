@@ -5,6 +5,7 @@
 /* A secondary entry has a further field. Such entries come last, so a command of release 0.5 reads
  * the others and stops there. */
 enum { FIELDS = 6 };
+enum { SECONDARY = 1, SERVICE };
 
 static void pack_bytes(struct fc_buf *out, struct fc_span bytes)
 {
@@ -21,7 +22,7 @@ void fc_supplement_append(struct fc_buf *supplement, const struct fc_linked_entr
     pack_bytes(supplement, entry->issuer);
     pack_bytes(supplement, entry->statements);
     if (entry->is_secondary)
-        fc_pack_uint(supplement, 1);
+        fc_pack_uint(supplement, entry->is_service ? SERVICE : SECONDARY);
 }
 
 bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out)
@@ -37,7 +38,8 @@ bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out)
     out->is_restricted = fc_unpack_uint(&in, 1) == 1;
     out->issuer = fc_unpack_bin(&in, rest->len);
     out->statements = fc_unpack_bin(&in, rest->len);
-    out->is_secondary = fields > FIELDS && fc_unpack_uint(&in, 1) == 1;
+    out->is_secondary = fields > FIELDS;
+    out->is_service = fields > FIELDS && fc_unpack_uint(&in, SERVICE) == SERVICE;
     if (in.err == FC_OK)
         *rest = fc_span_from(*rest, in.pos);
     return in.err == FC_OK;

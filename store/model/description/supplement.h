@@ -21,6 +21,7 @@ struct fc_linked_entry {
     struct fc_hash commitment; /* the salted hash of its content, to detect changes */
     bool is_restricted;        /* the linked entry is encrypted for a group */
     bool is_secondary;         /* only the second round of links.c reaches it */
+    bool is_service;           /* the offer is one of its sizes; it is secondary too */
     struct fc_span issuer;     /* of its credential; may be empty */
     /* Packed as in store/model/document/graft.h. Empty if a limit left them out. */
     struct fc_span statements;
@@ -38,8 +39,9 @@ struct fc_document_extras {
     struct fc_span supplement;
     struct fc_span attestations; /* as written by fc_attestation_pack */
     /* Set the next three members to build a supplement instead of reading one. `find` looks up a
-     * link and returns whether there is such an entry. */
-    bool (*find)(void *ctx, const char *iri, struct fc_linked_entry *out);
+     * link and returns whether there is such an entry. With `is_service`, it gives what a size
+     * inherits from it. */
+    bool (*find)(void *ctx, const char *iri, bool is_service, struct fc_linked_entry *out);
     void *ctx;
     struct fc_buf *supplement_out; /* receives the entries that were found */
 };

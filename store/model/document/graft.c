@@ -23,6 +23,7 @@ struct packer {
     uint32_t *positions; /* by node number: 1 + its index in `order`, or 0 if not reached */
     const struct fc_stmt_node **order; /* the nodes reached so far, breadth first */
     uint32_t count;
+    fc_graft_filter *keeps; /* of the root's properties; may be NULL */
 };
 
 /* Returns the node's position in the output, and queues it if it is new. */
@@ -71,10 +72,12 @@ static void pack_values(struct packer *packer, const struct fc_stmt_value *first
     }
 }
 
-static bool is_left_out(const struct fc_stmt_property *property)
+static bool is_left_out(const struct packer *packer, const struct fc_stmt_node *node,
+                        const struct fc_stmt_property *property)
 {
     static const char *const names[] = {"proof", "servesDataset", NULL};
-    return fc_is_one_of(property->name.local, names);
+    return fc_is_one_of(property->name.local, names) ||
+           (packer->keeps && node == packer->order[0] && !packer->keeps(&property->name));
 }
 
 static void pack_statements(struct packer *packer, const struct fc_stmt_node *node)
@@ -87,11 +90,11 @@ static void pack_statements(struct packer *packer, const struct fc_stmt_node *no
         pack_name(out, &node->types[i]);
 
     for (const struct fc_stmt_property *p = node->properties; p; p = p->next)
-        if (!is_left_out(p))
+        if (!is_left_out(packer, node, p))
             count++;
     fc_pack_array(out, count);
     for (const struct fc_stmt_property *p = node->properties; p; p = p->next) {
-        if (is_left_out(p))
+        if (is_left_out(packer, node, p))
             continue;
         fc_pack_array(out, 2);
         pack_name(out, &p->name);
@@ -100,9 +103,10 @@ static void pack_statements(struct packer *packer, const struct fc_stmt_node *no
 }
 
 enum fc_err fc_graft_pack(const struct fc_statements *statements, const struct fc_stmt_node *root,
-                          struct fc_buf *out)
+                          fc_graft_filter *keeps, struct fc_buf *out)
 {
     struct packer packer = {
+        .keeps = keeps,
         .positions = calloc(statements->node_count, sizeof *packer.positions),
         .order = (const struct fc_stmt_node **)calloc(statements->node_count, sizeof(void *))};
     const bool has_memory = packer.positions && packer.order;

@@ -9,13 +9,14 @@
 
 #include "store/model/document/statements.h"
 
-/* Appends the statements about `root` and every node that it leads to. Leaves out proofs and the
- * datasets that a service serves, which say nothing about an offer and can be long. Fails with
- * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_graft_pack(const struct fc_statements *statements,
-                                      const struct fc_stmt_node *root, struct fc_buf *out);
-
 typedef bool fc_graft_filter(const struct fc_stmt_name *property);
+
+/* Appends the statements about `root` and every node that it leads to. Leaves out proofs and the
+ * datasets that a service serves, which say nothing about an offer and can be long. Unless
+ * `keeps` is NULL, the root has only the properties that it accepts. Fails with FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_graft_pack(const struct fc_statements *statements,
+                                      const struct fc_stmt_node *root, fc_graft_filter *keeps,
+                                      struct fc_buf *out);
 
 /* Adds the output of fc_graft_pack to `statements`. The anchor is `anchor` or, if that is NULL, the
  * node with the id `iri`, which is created if necessary.

@@ -126,6 +126,9 @@
     X(DEPENDENCY, "service that it depends on")                                                    \
     X(PLACE, "place covered")                                                                      \
     X(SCOPE, "scope, which may be a country")                                                      \
+    X(ATTRIBUTE, "attribute, such as memory")                                                      \
+    X(FLAVOUR, "size of a machine")                                                                \
+    X(VARIANT_OF, "service that it is a size of")                                                  \
     X(GEOMETRY, "geometry")                                                                        \
     X(CENTROID, "centre of a place")                                                               \
     X(LATITUDE, "latitude")                                                                        \

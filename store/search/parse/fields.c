@@ -7,6 +7,7 @@
 #include "store/model/document/country.h"
 #include "store/model/document/country_set.h"
 #include "store/search/parse/fields.h"
+#include "store/search/parse/machine_ranges.h"
 #include "store/search/parse/ranges.h"
 #include "store/util/ascii.h"
 #include "store/util/pack.h"
@@ -167,6 +168,10 @@ bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_s
     *known = value;
     if (field == FC_QUERY_BBOX)
         return fc_range_bbox(value, &box);
+    if (field == FC_QUERY_NEAR)
+        return fc_circle_read(value, &(struct fc_circle){0});
+    if (fc_field_attribute(field) < FC_ATTRIBUTES)
+        return fc_attribute_filter_read(fc_field_attribute(field), value, &(struct fc_attribute_filter){0});
     if (field == FC_QUERY_MONTHLY)
         return fc_range_monthly_read(value, &(struct fc_monthly_range){0});
     if (field == FC_QUERY_MIN_TERM)
@@ -207,6 +212,11 @@ static const struct {
                           "a range in one European or other major currency, such as <50EUR or "
                           "10..49.99CHF"},
     [FC_QUERY_MIN_TERM] = {"<=1, 12, 12..36", "a range of months, such as <=1 or 12..36"},
+    [FC_QUERY_NEAR] = {"Leipzig, Leipzig+100km, 51.34/12.37+10km",
+                       "a town or coordinates, optionally with a radius, such as Leipzig+100km or "
+                       "51.34/12.37+10km"},
+#define ATTRIBUTE_ADVICE(id, name, alias, description, ...) [FC_QUERY_##id] = {description, description},
+    FC_ATTRIBUTE_TABLE(ATTRIBUTE_ADVICE)
     [FC_QUERY_CERTIFIED] = {NULL, "a scheme with a listed edition or level, or with none"},
     [FC_QUERY_MODIFIED] = DATES,
     [FC_QUERY_ISSUED] = DATES,
@@ -238,7 +248,7 @@ struct fc_query_advice fc_query_advice(enum fc_query_field field)
 bool fc_query_is_strict(enum fc_query_field field)
 {
     const enum fc_facet facet = fc_field_facet(field);
-    return field == FC_QUERY_MONTHLY || field == FC_QUERY_MIN_TERM ||
+    return field == FC_QUERY_MONTHLY || field == FC_QUERY_MIN_TERM || fc_query_is_machine(field) ||
            ((unsigned)facet < FC_FACETS && fc_facets[facet].strict);
 }
 
@@ -253,9 +263,22 @@ bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort)
     static const char *const sorts[] = {"best",  "newest",   "oldest",    "name",
                                         "-name", "modified", "-modified", "price",
                                         "-price", "monthly", "-monthly", NULL};
+    const bool descends = fc_span_has_at(name, 0, "-");
+    const enum fc_attribute attribute = fc_attribute_named(fc_span_from(name, descends));
     int found = fc_span_index(name, sorts);
+    if (attribute < FC_ATTRIBUTES && fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY)
+        found = FC_QUERY_BY_ATTRIBUTE + 2 * (int)attribute + descends;
     if (found >= 0)
         *sort = (enum fc_query_sort)found;
+    return found >= 0;
+}
+
+bool fc_collapse_find(struct fc_span name, enum fc_collapse *collapse)
+{
+    static const char *const collapses[] = {"none", "service", "provider", "auto", NULL};
+    const int found = fc_span_index(name, collapses);
+    if (found >= 0)
+        *collapse = (enum fc_collapse)found;
     return found >= 0;
 }
 

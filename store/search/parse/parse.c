@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/search/parse/fields.h"
+#include "store/search/parse/machine_ranges.h"
 #include "store/search/parse/ranges.h"
 #include "store/util/pack.h"
 #include "store/util/text/words.h"
@@ -239,7 +240,8 @@ static bool add_value(struct parser *p, enum fc_query_field field, struct fc_spa
     struct fc_span known;
     struct fc_price_range range;
     if (!fc_query_value(field, value, &known)) {
-        note(p, at, value.len, fc_query_is_date(field) ? FC_QUERY_NOTE_DATE : FC_QUERY_NOTE_VALUE,
+        const enum fc_query_note code = fc_query_is_strict(field) ? FC_QUERY_NOTE_INVALID : FC_QUERY_NOTE_VALUE;
+        note(p, at, value.len, fc_query_is_date(field) ? FC_QUERY_NOTE_DATE : code,
              fc_query_values(field), "%s: must be %s", fc_query_field_name(field),
              fc_query_advice(field).text);
         if (!fc_query_is_strict(field)) /* which must not become a search for words */
@@ -282,12 +284,18 @@ static bool value_list(struct parser *p, enum fc_query_field field)
     if (fc_query_is_set(field))
         return value_set(p, field);
     bool list = field != FC_QUERY_KEY && field != FC_QUERY_BBOX && field != FC_QUERY_PRICE &&
-                field != FC_QUERY_MONTHLY;
+                field != FC_QUERY_MONTHLY && field != FC_QUERY_VARIANT_OF &&
+                (fc_field_attribute(field) == FC_ATTRIBUTES || /* "ram:>=1,5" is no list */
+                 fc_attributes[fc_field_attribute(field)].type != FC_ATTRIBUTE_QUANTITY);
     do {
         size_t at = p->pos;
         struct fc_span value;
         if (!quoted(p, &value))
             value = bare(p, list);
+        if (field == FC_QUERY_NEAR && value.data == p->text.data + at) { /* a URL's plus is a blank */
+            p->pos += fc_circle_radius_length(fc_span_from(p->text, p->pos));
+            value.len = value.len > 0 ? p->pos - at : 0;
+        }
         if (value.len == 0)
             note(p, at, 0, FC_QUERY_NOTE_LIST, fc_query_field_name(field),
                  "%s: separate several values with commas and no spaces",
@@ -503,5 +511,6 @@ enum fc_err fc_query_parse(struct fc_query *query, struct fc_span text,
         skip_blanks(&p);
     }
     add_title(&p, start, clauses);
+    fc_query_note_towns(query, fault);
     return FC_OK;
 }

@@ -88,15 +88,37 @@ enum fc_query_sort {
      * without such a cost. */
     FC_QUERY_MONTHLY_UP,
     FC_QUERY_MONTHLY_DOWN,
+    /* Each attribute has two more values: ascending, then descending. Only quantities are sorted by. */
+    FC_QUERY_BY_ATTRIBUTE,
+    FC_QUERY_SORTS = FC_QUERY_BY_ATTRIBUTE + 2 * FC_ATTRIBUTES,
 };
+/* See store/search/run/collapse.h. fc_query_collapse says what FC_COLLAPSE_AUTO does. */
+enum fc_collapse { FC_COLLAPSE_NONE, FC_COLLAPSE_SERVICE, FC_COLLAPSE_PROVIDER, FC_COLLAPSE_AUTO };
+bool fc_collapse_find(struct fc_span name, enum fc_collapse *collapse); /* such as "service" */
 #define FC_QUERY_SORT_NAMES                                                                        \
-    "best, newest, oldest, name, -name, modified, -modified, price, -price, monthly or -monthly"
+    "best, newest, oldest, name, -name, modified, -modified, price, -price, monthly, -monthly, or a quantity such as ram or -vcpu"
 bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort); /* false: no such order */
 
 const char *fc_facet_name(enum fc_facet facet);
 /* The field that filters by a facet, with EQUAL, and the reverse; FC_FACETS: the field has none. */
 enum fc_query_field fc_facet_field(enum fc_facet facet);
 enum fc_facet fc_field_facet(enum fc_query_field field);
+
+/* The attribute that a field filters by; FC_ATTRIBUTES: none. */
+static inline enum fc_attribute fc_field_attribute(enum fc_query_field field)
+{
+    const unsigned at = (unsigned)field - (FC_QUERY_VARIANT_OF + 1U);
+    return at < FC_ATTRIBUTES ? (enum fc_attribute)at : FC_ATTRIBUTES;
+}
+static inline enum fc_query_field fc_attribute_field(enum fc_attribute attribute)
+{
+    return (enum fc_query_field)(FC_QUERY_VARIANT_OF + 1U + attribute);
+}
+/* Whether it is one of FC_FILTER_MACHINE_TABLE. */
+static inline bool fc_query_is_machine(enum fc_query_field field)
+{
+    return field >= FC_QUERY_NEAR && field <= FC_QUERY_VARIANT_OF + FC_ATTRIBUTES;
+}
 
 /* Caller-allocated; nothing to free. */
 struct fc_query {
@@ -111,6 +133,8 @@ struct fc_query {
     uint32_t limit;        /* hits wanted, up to FC_QUERY_LIMIT_MAX; 0: counts only */
     uint32_t offset;       /* hits to skip; not with a cursor */
     uint32_t facets;       /* 1 << enum fc_facet: those to count */
+    uint32_t attributes;   /* 1 << enum fc_attribute: the same */
+    enum fc_collapse collapse;
     uint32_t facet_values; /* values per facet; 0: 20 */
     char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* the reader's, to stem and sort by; empty: any */
     char languages[FC_LANGUAGE_LIST_BYTES]; /* of names and snippets: "fr-CH,de"; else `language` */
@@ -134,6 +158,9 @@ struct fc_query {
     X(VALUE, "value")                                                                              \
     X(FIELD, "field")                                                                              \
     X(CURRENCY, "currency")                                                                        \
+    X(INVALID, "invalid") \
+    X(TOWN, "town")                                                                                \
+    X(TOWNS, "towns")                                                                              \
     X(UNKNOWN, "unknown")                                                                          \
     X(BLANK, "blank") X(APART, "apart") X(OR, "or") X(EMPTY, "empty") X(ENCODING, "encoding")
 #define FC_QUERY_NOTE_ENUM(id, name) FC_QUERY_NOTE_##id,
@@ -186,6 +213,10 @@ enum fc_query_match fc_query_match_of(enum fc_query_field field, struct fc_span 
 /* The same for a value that was typed rather than chosen: a place is also found by its words. */
 enum fc_query_match fc_query_typed_match(enum fc_query_field field, struct fc_span value);
 bool fc_query_has_field(const struct fc_query *query, enum fc_query_field field); /* in any term */
+static inline bool fc_query_is_about_law(const struct fc_query *query)
+{
+    return fc_query_has_field(query, FC_QUERY_JURISDICTION) || fc_query_has_field(query, FC_QUERY_JURISDICTION_ONLY);
+}
 /* Whether a value contains anything searchable. */
 bool fc_query_has_word(struct fc_span value);
 FC_MUST_USE enum fc_err fc_query_range(struct fc_query *query, enum fc_query_field field,

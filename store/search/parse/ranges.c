@@ -9,11 +9,6 @@
 #include "store/util/ascii.h"
 #include "store/util/decimal.h"
 
-struct ends { /* an empty end is open */
-    struct fc_span low, high;
-    bool exclusive; /* the operator is < or > */
-};
-
 static struct fc_span trim_spaces(struct fc_span text)
 {
     while (text.len > 0 && text.data[0] == ' ')
@@ -25,7 +20,7 @@ static struct fc_span trim_spaces(struct fc_span text)
 
 /* Splits a range into its ends: ">5" has only a low end, and a plain "5" is both ends. A doubled
  * operator such as ">>" is read as a single one. */
-static bool split_range(struct fc_span text, struct ends *out)
+bool fc_range_split(struct fc_span text, struct fc_range_ends *out)
 {
     size_t operator_len = 0;
     if (text.len == 0)
@@ -39,11 +34,11 @@ static bool split_range(struct fc_span text, struct ends *out)
     if (operator_len == 2 && !or_equal && text.data[0] != text.data[1])
         return false; /* such as "=>" or "<>" */
 
-    *out = (struct ends){.low = value, .high = value};
+    *out = (struct fc_range_ends){.low = value, .high = value};
     if (text.data[0] == '>') {
-        *out = (struct ends){.low = value, .exclusive = !or_equal};
+        *out = (struct fc_range_ends){.low = value, .exclusive = !or_equal};
     } else if (text.data[0] == '<') {
-        *out = (struct ends){.high = value, .exclusive = !or_equal};
+        *out = (struct fc_range_ends){.high = value, .exclusive = !or_equal};
     } else if (dots && operator_len == 0) {
         size_t at = (size_t)(dots - text.data);
         out->low = trim_spaces(fc_span(text.data, at));
@@ -54,11 +49,11 @@ static bool split_range(struct fc_span text, struct ends *out)
 
 bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high)
 {
-    struct ends ends;
+    struct fc_range_ends ends;
     int32_t first, last;
     *low = FC_DAYS_BEFORE_ALL;
     *high = FC_DAYS_AFTER_ALL;
-    if (!split_range(text, &ends))
+    if (!fc_range_split(text, &ends))
         return false;
     if (ends.low.len > 0) {
         /* A date may cover many days: ">=2026" starts on that year's first day, and ">2026" after
@@ -123,7 +118,7 @@ struct amounts {
 
 static bool read_amounts(struct fc_span text, struct amounts *out)
 {
-    struct ends ends;
+    struct fc_range_ends ends;
     *out = (struct amounts){.high = INFINITY, .unit = FC_PER_NOTHING};
     const uint8_t *slash = text.len > 0 ? memchr(text.data, '/', text.len) : NULL;
     if (slash) {
@@ -133,7 +128,7 @@ static bool read_amounts(struct fc_span text, struct amounts *out)
         if ((unsigned)out->unit >= FC_PRICE_UNITS)
             return false;
     }
-    if (!split_range(text, &ends))
+    if (!fc_range_split(text, &ends))
         return false;
     out->excludes_low = ends.exclusive && ends.low.len > 0;
     out->excludes_high = ends.exclusive && ends.high.len > 0;

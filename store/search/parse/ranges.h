@@ -7,6 +7,13 @@
 #include "store/model/codes/bbox.h"
 #include "store/model/price/unit.h"
 
+struct fc_range_ends { /* an empty end is open */
+    struct fc_span low, high;
+    bool exclusive; /* the operator is < or > */
+};
+
+bool fc_range_split(struct fc_span text, struct fc_range_ends *out);
+
 /* The open ends of a range of days. */
 enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
 

@@ -89,6 +89,29 @@ static enum fc_err read_prices(struct fc_search_run *part, struct fc_dated_price
     return err;
 }
 
+static int compare_docs(const void *a, const void *b)
+{
+    return FC_PRICE_ORDER(((const struct fc_dated_price *)a)->doc,
+                          ((const struct fc_dated_price *)b)->doc);
+}
+
+void fc_dated_prices_sort(struct fc_dated_prices *prices)
+{
+    if (prices->count > 1)
+        qsort(prices->items, prices->count, sizeof *prices->items, compare_docs);
+}
+
+const struct fc_price_values *fc_dated_prices_find(const struct fc_dated_prices *prices,
+                                                   uint32_t doc)
+{
+    const struct fc_dated_price wanted = {.doc = doc};
+    const struct fc_dated_price *found =
+        prices->count > 0
+            ? bsearch(&wanted, prices->items, prices->count, sizeof wanted, compare_docs)
+            : NULL;
+    return found ? &found->values : NULL;
+}
+
 enum fc_err fc_dated_prices_get(struct fc_search_run *part, const struct fc_dated_prices **out)
 {
     if (!part->dated_prices) {

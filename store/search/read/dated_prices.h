@@ -23,6 +23,11 @@ FC_MUST_USE enum fc_err fc_dated_prices_get(struct fc_search_run *part,
                                             const struct fc_dated_prices **out);
 void fc_dated_prices_destroy(struct fc_dated_prices *prices); /* NULL is fine */
 
+/* Returns the values of a dated document, or NULL if it has no price today. Sort them first. */
+void fc_dated_prices_sort(struct fc_dated_prices *prices);
+const struct fc_price_values *fc_dated_prices_find(const struct fc_dated_prices *prices,
+                                                   uint32_t doc);
+
 /* Corrects the result of a filter on the stored values. It removes the dated documents from
  * `matches`, and adds those whose values today pass `test`. */
 FC_MUST_USE enum fc_err fc_dated_prices_correct(struct fc_search_run *part,

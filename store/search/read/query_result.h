@@ -102,6 +102,11 @@ struct fc_query_hit {
     struct fc_span card;         /* dates, licences and formats (store/search/read/card.h) */
     struct fc_span attestations; /* encoded by fc_attestation_pack */
     struct fc_span monthly;      /* today's monthly cost, as fc_monthly_json writes it */
+    struct fc_span machine; /* a JSON object with the members of fc_machine_json; may be empty */
+    bool has_distance;      /* the query has `near:`, and the entry a site with coordinates */
+    uint32_t distance_km;
+    uint32_t more; /* the other matches of its group, if the query collapses */
+    uint32_t doc;  /* its number within this search */
     /* Duplicates from other participants; only if the query has `together`. */
     const struct fc_query_origin *others;
     uint32_t other_count;
@@ -123,6 +128,13 @@ struct fc_query_facet {
     struct fc_query_value *values; /* most frequent first, then by value */
     uint32_t value_count;
     uint64_t others; /* distinct values that are not listed */
+};
+
+/* The hits with each code of an attribute, or those that state a quantity. */
+struct fc_attribute_counts {
+    struct fc_query_value *values; /* as in a facet */
+    uint32_t value_count;
+    uint64_t others;
 };
 
 /* A word that was also searched for, such as a synonym of the query word `typed`, and that had
@@ -163,6 +175,7 @@ struct fc_query_result {
     uint32_t hit_count;
     struct fc_query_facet facets[FC_FACETS];
     uint32_t facet_count;
+    struct fc_attribute_counts attributes[FC_ATTRIBUTES]; /* of those that the query names */
     struct fc_query_also *also;
     uint32_t also_count;
     struct fc_query_filter filters[FC_QUERY_FILTERS];

@@ -1,7 +1,7 @@
-/* The orders by a column: by modification date, price and monthly cost. */
+/* The orders by a column: by modification date, price, monthly cost and attribute. */
 #include <stdlib.h>
 
-#include "store/index/analyser/filter_values.h"
+#include "store/index/analyser/machine_values.h"
 #include "store/search/parse/ranges.h"
 #include "store/search/read/dated_prices.h"
 #include "store/search/run/columns.h"
@@ -141,6 +141,9 @@ static enum fc_err consider_merged(struct fc_search_run *run, struct top_list *t
 static enum fc_column sort_column(struct fc_search_run *run)
 {
     const struct fc_query *query = run->query;
+    if (query->sort >= FC_QUERY_BY_ATTRIBUTE)
+        return fc_column_of_attribute(
+            (enum fc_attribute)((query->sort - FC_QUERY_BY_ATTRIBUTE) / 2));
     if (query->sort == FC_QUERY_MODIFIED_UP || query->sort == FC_QUERY_MODIFIED_DOWN)
         return FC_COLUMN_MODIFIED_AT;
     if (query->sort == FC_QUERY_MONTHLY_UP || query->sort == FC_QUERY_MONTHLY_DOWN)
@@ -227,8 +230,9 @@ enum fc_err fc_run_by_column(struct fc_search_run *run, struct fc_ranked after, 
                              struct fc_ranked *list, uint32_t *count)
 {
     const enum fc_query_sort sort = run->query->sort;
-    const bool ascends =
-        sort == FC_QUERY_MODIFIED_UP || sort == FC_QUERY_PRICE_UP || sort == FC_QUERY_MONTHLY_UP;
+    const bool ascends = sort == FC_QUERY_MODIFIED_UP || sort == FC_QUERY_PRICE_UP ||
+                         sort == FC_QUERY_MONTHLY_UP ||
+                         (sort >= FC_QUERY_BY_ATTRIBUTE && (sort - FC_QUERY_BY_ATTRIBUTE) % 2 == 0);
     struct top_list top = {.after = after,
                            .list = list,
                            .wanted = wanted,

@@ -264,6 +264,9 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
     if (facet == FC_FACET_PRICE || term->field == FC_QUERY_MONTHLY ||
         term->field == FC_QUERY_MIN_TERM)
         return fc_run_price_filter(run, term, docs);
+    if (fc_query_is_machine(term->field))
+        return fc_run_machine_filter(run, term, docs);
+
     /* Dates and bounding boxes have no facet, so fc_field_facet returns FC_FACETS for them. */
     const bool is_date_or_bbox = (unsigned)facet == FC_FACETS;
     if (is_date_or_bbox)

@@ -1,3 +1,4 @@
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -194,8 +195,15 @@ static void put_facts(struct fc_search_run *run, const struct fc_cached_hit *cac
         const struct fc_document_fact *fact = &cached->facts[i];
         if (fact->field == FC_FACT_NAMES || !fc_days_have(fact->days, fc_day_of(run->query->now_ms)))
             continue;
-        if (fact->field == FC_FIELD_MONTHLY) {
-            hit->monthly = fc_run_keep(run, fc_span_str(fact->text));
+        if (fact->field == FC_FIELD_MONTHLY || fact->field == FC_FIELD_MACHINE) {
+            *(fact->field == FC_FIELD_MONTHLY ? &hit->monthly : &hit->machine) =
+                fc_run_keep(run, fc_span_str(fact->text));
+            continue;
+        }
+        if (fact->field == FC_FIELD_POINT) {
+            char *longitude;
+            const double latitude = strtod(fact->text, &longitude);
+            fc_run_measure_distance(run, (struct fc_point){latitude, strtod(longitude, NULL)}, hit);
             continue;
         }
         struct fc_span text = fc_run_keep(run, fc_span(fact->text, strlen(fact->text) + 1));
@@ -406,6 +414,7 @@ static enum fc_err fill_hit(struct fc_search_run *run, const struct fc_ranked *r
                                  .key_hash = place->key_hash,
                                  .key = entry->key,
                                  .view = part->view,
+                                 .doc = ranked->doc,
                                  .version = entry->version,
                                  .status = entry->status,
                                  .content = entry->state,

@@ -89,6 +89,10 @@ enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_facet facet, str
             break;
         err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), fc_span_str(member), docs);
     }
+    const struct fc_town town =
+        facet == FC_FACET_HOSTING && !country ? fc_town_find(text, NULL) : (struct fc_town){0};
+    if (err == FC_OK && town.country)
+        err = fc_run_named_value(run, facet, town.name, docs);
     if (err == FC_OK && facet == FC_FACET_PLACE)
         err = add_enclosing_services(run, text, country, docs);
     return err;

@@ -184,6 +184,16 @@ FC_MUST_USE enum fc_err fc_run_only_places(struct fc_search_run *run,
                                            const struct fc_query_term *terms, size_t count,
                                            struct fc_docs *docs);
 
+/* -- machine_filters.c, attribute_counts.c ----------------------------------------------------- */
+
+/* Adds the documents that match a term of a field for which fc_query_is_machine is true. */
+FC_MUST_USE enum fc_err fc_run_machine_filter(struct fc_search_run *part, const struct fc_query_term *term, struct fc_docs *docs);
+/* Corrects a clause's matches, so that one flavour of an offer must pass all filters by size. */
+FC_MUST_USE enum fc_err fc_run_judge_flavours(struct fc_search_run *run, const struct fc_query_clause *clause, struct fc_docs *docs);
+/* Lowers the hit's distance to that between the site and the nearest centre of a `near:`. */
+void fc_run_measure_distance(const struct fc_search_run *run, struct fc_point site, struct fc_query_hit *hit);
+FC_MUST_USE enum fc_err fc_run_count_attributes(struct fc_search_run *run);
+
 /* -- outdated.c -------------------------------------------------------------------------------- */
 
 /* Sets `docs`, which must be empty, to those of `among` that are not current. */

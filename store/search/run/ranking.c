@@ -38,7 +38,8 @@ static uint64_t identify(const struct fc_query *query)
         const struct fc_query_clause *clause = &query->clauses[i];
         const uint8_t bytes[3] = {
             (uint8_t)clause->count,
-            (uint8_t)(clause->negated | clause->chosen << 1 | clause->instead << 2),
+            (uint8_t)(clause->negated | clause->chosen << 1 | clause->instead << 2 |
+                      query->collapse << 3),
             (uint8_t)query->sort};
         fc_hasher_add(&hasher, fc_span(bytes, sizeof bytes));
     }
@@ -325,7 +326,9 @@ static enum fc_err page_arrival(struct fc_search_run *run, const struct fc_page_
 static enum fc_err find_page(struct fc_search_run *run, const struct fc_page_start *cursor,
                              uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {
-    switch (run->query->sort) {
+    switch (run->query->sort < FC_QUERY_BY_ATTRIBUTE ? run->query->sort : FC_QUERY_BY_ATTRIBUTE) {
+    case FC_QUERY_SORTS:
+        break;
     case FC_QUERY_BEST:
         return page_best(run, cursor, wanted, list, count);
     case FC_QUERY_NEWEST:
@@ -337,6 +340,7 @@ static enum fc_err find_page(struct fc_search_run *run, const struct fc_page_sta
     case FC_QUERY_PRICE_DOWN:
     case FC_QUERY_MONTHLY_UP:
     case FC_QUERY_MONTHLY_DOWN:
+    case FC_QUERY_BY_ATTRIBUTE:
         return fc_run_by_column(run, (struct fc_ranked){cursor->score, cursor->doc}, wanted, list,
                                 count);
     case FC_QUERY_NAME_UP:

@@ -15,6 +15,7 @@
 #include "store/search/read/sort_by_name.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/read/values.h"
+#include "store/search/run/collapse.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/subset.h"
 #include "store/search/thesaurus/slot.h"
@@ -149,6 +150,8 @@ static enum fc_err apply_clause(struct fc_search_run *run, const struct fc_query
     enum fc_err err = clause_docs(run, clause, &unit, &docs);
     if (err == FC_OK)
         err = fc_run_admit_other_currencies(run, clause, docs);
+    if (err == FC_OK)
+        err = fc_run_judge_flavours(run, clause, docs);
     if (err == FC_OK && clause->negated && run->phrase_count == phrases)
         fc_docs_minus(run->found, docs);
     if (err == FC_OK && !clause->negated) {
@@ -402,6 +405,7 @@ static enum fc_err run_restricted_keys(struct fc_search_run *run)
 static enum fc_err answer(struct fc_search_run *run, const struct fc_docs *within)
 {
     struct fc_ranked *page = NULL;
+    struct fc_collapsed *collapsed = NULL;
     struct fc_buf next = {0};
     uint32_t count = 0;
     enum fc_err err = fc_run_is_joint(run) ? fc_run_join_seen(run) : FC_OK;
@@ -417,10 +421,15 @@ static enum fc_err answer(struct fc_search_run *run, const struct fc_docs *withi
         fc_run_drop_other_currencies(run);
         run->result->total = fc_docs_count(run->found);
         run->result->entries = fc_docs_count(run->seen);
-        err = fc_run_page(run, &page, &count, &next);
+        err = fc_collapse_begin(run, &collapsed);
     }
     if (err == FC_OK)
+        err = fc_run_page(run, &page, &count, &next);
+    if (err == FC_OK)
         err = fc_run_hits(run, page, count);
+    fc_collapse_end(run, collapsed);
+    if (err == FC_OK && run->query->attributes)
+        err = fc_run_count_attributes(run);
     if (err == FC_OK)
         err = fc_run_suggest(run);
     for (uint32_t i = 0; i < run->part_count && err == FC_OK && run->unit_count > 0; i++)

@@ -1,0 +1,124 @@
+#include "node/formats/sheet/attribute_cells.h"
+
+#include "node/formats/sheet/service.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
+
+static bool states(const struct fc_sheet_statement *link, enum fc_attribute attribute)
+{
+    return link->node && fc_sheet_has_predicate(link, " additionalProperty ") &&
+           fc_ascii_eq(fc_span_str(fc_sheet_property_text(link->node, " propertyID ")),
+                       fc_attributes[attribute].name);
+}
+
+/* Text that is not understood is shown as it is. */
+static const char *shown_text(struct fc_sheet_model *model, enum fc_attribute attribute,
+                              const char *text, const char *unit)
+{
+    char digits[FC_ATTRIBUTE_TEXT_BYTES];
+    struct fc_buf shown = {0};
+    const struct fc_attribute_value value =
+        fc_attribute_read(attribute, fc_span_str(text), fc_span_str(unit));
+    if (value.is_known)
+        fc_buf_text(&shown, fc_attribute_text(attribute, &value, digits));
+    else if (text[0])
+        fc_buf_format(&shown, "%s%s%s", text, unit[0] ? " " : "", unit);
+    return fc_sheet_adopt_buf(model, &shown);
+}
+
+const char *fc_sheet_render_attribute(struct fc_sheet_model *model, enum fc_attribute attribute)
+{
+    for (const struct fc_sheet_statement *each = model->subject->first; each; each = each->next)
+        if (states(each, attribute))
+            return shown_text(model, attribute, fc_sheet_property_text(each->node, " value "),
+                              fc_sheet_property_text(each->node, " unitText unitCode "));
+    return "";
+}
+
+/* A comma before three digits may separate thousands, unless the attribute has no such numbers. */
+static const char *with_decimal_point(struct fc_sheet_model *model, enum fc_attribute attribute,
+                                      const char *text)
+{
+    const struct fc_attribute_definition *definition = &fc_attributes[attribute];
+    const size_t at = strspn(text, "0123456789");
+    struct fc_buf copy = {0};
+    if (text[at] != ',' || (strspn(text + at + 1, "0123456789") == 3 && text[0] != '0' &&
+                            definition->unit != FC_UNIT_PERCENT && !definition->lower_is_better))
+        return text;
+    fc_buf_format(&copy, "%.*s.%s", (int)at, text, text + at + 1);
+    return fc_sheet_adopt_buf(model, &copy);
+}
+
+/* The heading's brackets give the unit. Anything else in them is a remark on the value. */
+static const char *read_cell(struct fc_sheet_reading *reading, enum fc_attribute attribute,
+                             const struct fc_sheet_cell *cell)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const char *note = cell->column->meaning.note, *text = fc_sheet_plain_spaces(model, cell->text);
+    double unused;
+    const bool is_unit = !note[0] || (fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY &&
+                                      fc_attribute_read_amount(attribute, fc_span_str("1"),
+                                                               fc_span_str(note), &unused));
+    const char *number = with_decimal_point(model, attribute, text);
+    const char *format = fc_sheet_format_unit_of(reading, cell), *unit = format[0] ? format : note;
+    struct fc_buf remarked = {0};
+    if (is_unit && fc_attribute_read(attribute, fc_span_str(number), fc_span_str(unit)).is_known)
+        return shown_text(model, attribute, number, unit);
+    fc_buf_text(&remarked, text);
+    if (fc_attribute_read(attribute, fc_span_str(text), fc_span_str("")).is_known)
+        fc_buf_format(&remarked, " (remark: %s)", unit);
+    const char *kept = fc_sheet_adopt_buf(model, &remarked);
+    if (strcmp(kept, fc_sheet_render_attribute(model, attribute)) != 0)
+        fc_sheet_report(
+            reading, cell, "unclear_value", true,
+            "\"%.60s\" is not understood as %s, and is kept as text: write one number or "
+            "code, and only its unit in the heading's brackets",
+            kept, fc_attributes[attribute].name);
+    return kept;
+}
+
+static void add_value(struct fc_sheet_model *model, enum fc_attribute attribute, const char *text)
+{
+    const bool is_number =
+        fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY &&
+        fc_attribute_read(attribute, fc_span_str(text), fc_span_str("")).is_known;
+    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "PropertyValue");
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "propertyID", fc_attributes[attribute].name);
+    fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "value",
+                           fc_sheet_literal(text, is_number ? FC_XSD "decimal" : "", ""));
+    if (is_number)
+        fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText",
+                          fc_attribute_unit_symbol(attribute));
+    fc_sheet_add_statement(
+        model, model->subject,
+        fc_sheet_predicate(model->subject, &fc_sheet_fields[FC_COL_ATTRIBUTE].property),
+        fc_sheet_link_to(node));
+}
+
+bool fc_sheet_apply_attribute(struct fc_sheet_reading *reading, enum fc_attribute attribute,
+                              const struct fc_sheet_cell *cells)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const char *old = fc_sheet_render_attribute(model, attribute), *text = "";
+    for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
+        const bool is_kept = strcmp(cell->text, old) == 0 && !cell->column->meaning.note[0];
+        if (!is_kept && fc_local_is_placeholder(cell->text))
+            continue;
+        const char *value = is_kept ? old : read_cell(reading, attribute, cell);
+        if (text[0] && strcmp(text, value) != 0)
+            fc_sheet_report(reading, cell, "conflict", false,
+                            "row %u has another value for the same offer: make them equal, or give "
+                            "each size its own ID",
+                            reading->book.rows[cells->row].number);
+        text = value;
+    }
+    if (strcmp(text, old) == 0)
+        return false;
+    for (const struct fc_sheet_statement *each = model->subject->first; each; each = each->next)
+        if (states(each, attribute))
+            fc_sheet_remove_statement(model->subject, each);
+    if (text[0])
+        add_value(model, attribute, text);
+    return true;
+}

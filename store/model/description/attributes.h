@@ -1,0 +1,110 @@
+/* Attributes: the measurable properties of a service, such as its memory. One row defines an
+ * attribute for documents, the index, filters, orders, facets, the API, MCP, pages, sheets and the
+ * form. Only its translations are elsewhere: `field.NAME` in node/web/i18n, and
+ * node/formats/sheet/attribute_headings.txt. tests/unit/node/http/v1/test_facets.c checks
+ * openapi.json and docs/ against the table, and rewrites them with FEDCAT_GOLDEN_WRITE=1. */
+#ifndef FC_STORE_MODEL_DESCRIPTION_ATTRIBUTES_H
+#define FC_STORE_MODEL_DESCRIPTION_ATTRIBUTES_H
+
+#include "store/util/bytes.h"
+
+struct fc_attribute_definition {
+    const char *name; /* of its filter, parameter, order, facet and JSON member */
+    /* Identifies it in the index. It never changes, so a new attribute takes the next one. */
+    uint8_t number;
+    enum { FC_ATTRIBUTE_QUANTITY, FC_ATTRIBUTE_CODE, FC_ATTRIBUTE_FLAG } type;
+    enum { FC_UNIT_NONE, FC_UNIT_GIGABYTES, FC_UNIT_PERCENT, FC_UNIT_WEEKLY_HOURS } unit;
+    double least;         /* that a quantity can be */
+    bool lower_is_better; /* so that of several sites, the highest counts */
+    /* The node at which its paths start: a machine's flavour, the offer, or each of its sites. */
+    enum { FC_OF_FLAVOUR, FC_OF_OFFER, FC_OF_SITE } owner;
+    /* Paths of local names in Gaia-X, separated by spaces; may be NULL. The number at the end of a
+     * flag's path means yes if it is 1. */
+    const char *paths;
+    /* The values of a code, separated by spaces, each with its other spellings after "=". If it is
+     * NULL, any text is a value. */
+    const char *codes;
+};
+
+/* Each row is X(id, name, alias, description, ...), where the rest initialises the definition. */
+/* clang-format off */
+#define FC_ATTRIBUTE_TABLE(X)                                                                      \
+    X(VCPU, "vcpu", "vcpus", "the number of virtual CPUs: a range such as `>=8` or `4..16`",       \
+      .number = 0, .paths = "cpu/vCPUs cpu/numberOfCores")                                         \
+    X(RAM, "ram", "memory", "the memory in GB: a range such as `>=32GB`",                          \
+      .number = 1, .unit = FC_UNIT_GIGABYTES, .paths = "memory/memory/memorySize ram/memorySize")  \
+    X(DISK, "disk", "", "the included disk in GB: a range such as `>=1TB`",                        \
+      .number = 2, .unit = FC_UNIT_GIGABYTES, .paths = "bootVolume/diskSize")                      \
+    X(GPUS, "gpus", "", "the number of GPUs: a range such as `>=1`",                               \
+      .number = 3)                                                                                 \
+    X(GPU_MEMORY, "gpu-memory", "vram", "the memory of each GPU in GB: a range such as `>=80GB`",  \
+      .number = 4, .unit = FC_UNIT_GIGABYTES, .paths = "gpu/gpuMemory")                            \
+    X(GPU, "gpu", "", "the GPU's model or generation, without its maker: `h100`, `l4`",            \
+      .number = 5, .type = FC_ATTRIBUTE_CODE, .paths = "gpu/generation gpu/gpuGeneration")         \
+    X(ARCH, "arch", "architecture", "the CPU's architecture: `x86-64`, `arm64` or `risc-v`",       \
+      .number = 6, .type = FC_ATTRIBUTE_CODE,                                                      \
+      .paths = "cpu/pCPU/cpuArchitecture cpu/cpuArchitecture",                                     \
+      .codes = "x86-64=x86=x64=amd64 arm64=arm=aarch64=aarch-64 risc-v=riscv=riscv64")             \
+    X(DEDICATED_CPU, "dedicated-cpu", "", "`yes` if its CPUs are not shared, or `no`",             \
+      .number = 7, .type = FC_ATTRIBUTE_FLAG, .paths = "cpu/pCPU/defaultOversubscriptionRatio",    \
+      .codes = "yes=true=1=ja=oui no=false=0=nein=non")                                            \
+    X(AVAILABILITY, "availability", "sla",                                                         \
+      "the guaranteed availability in percent: a range such as `>=99.9`",                          \
+      .number = 8, .unit = FC_UNIT_PERCENT, .owner = FC_OF_OFFER,                                  \
+      .paths = "connectivityQoS/availability/guaranteed "                                          \
+               "storageConfiguration/storageQoS/availability/guaranteed")                          \
+    X(SUPPORT_HOURS, "support-hours", "",                                                          \
+      "the hours of support in a week: a range such as `>=40`, or `24/7` for 168",                 \
+      .number = 9, .unit = FC_UNIT_WEEKLY_HOURS, .owner = FC_OF_OFFER)                             \
+    X(RENEWABLE, "renewable", "",                                                                  \
+      "the share of renewable energy in percent, at its worst site: a range such as `>=80`",       \
+      .number = 10, .unit = FC_UNIT_PERCENT, .owner = FC_OF_SITE,                                  \
+      .paths = "energyMix/renewableEnergy")
+/* clang-format on */
+
+enum fc_attribute {
+#define FC_ATTRIBUTE_ENUM(id, ...) FC_ATTRIBUTE_##id,
+    FC_ATTRIBUTE_TABLE(FC_ATTRIBUTE_ENUM)
+#undef FC_ATTRIBUTE_ENUM
+        FC_ATTRIBUTES
+};
+
+_Static_assert(FC_ATTRIBUTES < 32, "a set of attributes has 32 bits");
+enum { FC_ATTRIBUTES_ALL = (1 << FC_ATTRIBUTES) - 1 };
+
+extern const struct fc_attribute_definition fc_attributes[FC_ATTRIBUTES];
+
+/* Returns FC_ATTRIBUTES if no attribute has this name. */
+enum fc_attribute fc_attribute_named(struct fc_span name);
+
+const char *fc_attribute_unit_symbol(enum fc_attribute attribute); /* "GB", "%", "h" or "" */
+
+enum { FC_ATTRIBUTE_CODE_BYTES = 32, FC_ATTRIBUTE_TEXT_BYTES = 40 };
+
+/* A quantity is kept in steps of a thousandth, or for percentages of a ten-thousandth. */
+struct fc_attribute_value {
+    bool is_known;
+    uint32_t steps;
+    char code[FC_ATTRIBUTE_CODE_BYTES]; /* in lower case */
+};
+
+struct fc_attribute_values {
+    struct fc_attribute_value of[FC_ATTRIBUTES];
+};
+
+double fc_attribute_steps_per_unit(enum fc_attribute attribute);
+
+/* Reads an amount such as "32", "1.5 TB" or "24/7", in the attribute's unit. `unit` applies if the
+ * text has none, and may be empty. */
+bool fc_attribute_read_amount(enum fc_attribute attribute, struct fc_span text, struct fc_span unit,
+                              double *out);
+
+/* Reads a value of any type. It is unknown if the text is not understood, or is impossible. */
+struct fc_attribute_value fc_attribute_read(enum fc_attribute attribute, struct fc_span text,
+                                            struct fc_span unit);
+
+/* Returns a known value as its code, or as a decimal number without a unit. */
+const char *fc_attribute_text(enum fc_attribute attribute, const struct fc_attribute_value *value,
+                              char out[FC_ATTRIBUTE_TEXT_BYTES]);
+
+#endif
