@@ -21,13 +21,16 @@ fc_compile_tables(formats/register/words.c register_words)
 # The page, as files within the program.
 file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)
 set(europe ${PROJECT_SOURCE_DIR}/sim/assets/europe.json)
-set(facets ${PROJECT_SOURCE_DIR}/store/index/analyser/facets.h)
+set(tables ${PROJECT_SOURCE_DIR}/store/index/analyser/facets.h
+           ${PROJECT_SOURCE_DIR}/store/model/description/attributes.h
+           ${CMAKE_CURRENT_SOURCE_DIR}/http/rows/search_layout.h
+           ${CMAKE_CURRENT_SOURCE_DIR}/http/i18n/page_tables.c)
 set(web_out ${CMAKE_CURRENT_BINARY_DIR}/web)
 add_custom_command(
     OUTPUT ${web_out}/web_assets.inc ${web_out}/web_version.inc ${web_out}/index.html
     COMMAND ${CMAKE_COMMAND} -D WEB=${CMAKE_CURRENT_SOURCE_DIR}/web -D EUROPE=${europe}
-            -D FACETS=${facets} -D OUT=${web_out} -P ${CMAKE_CURRENT_SOURCE_DIR}/web_assets.cmake
-    DEPENDS ${web} ${europe} ${facets} web_assets.cmake
+            "-DTABLES=${tables}" -D OUT=${web_out} -P ${CMAKE_CURRENT_SOURCE_DIR}/web_assets.cmake
+    DEPENDS ${web} ${europe} ${tables} web_assets.cmake
     VERBATIM)
 add_custom_target(fc_web DEPENDS ${web_out}/web_assets.inc)
 add_dependencies(fc_node fc_web)

@@ -26,9 +26,10 @@ struct input {
     int word_count;
     struct fc_buf query; /* the words, a blank between them */
     uint64_t limit;
-    uint32_t facets;
-    const char *facet_names, *cursor, *reader;
-    bool exact;
+    uint32_t facets, attributes;
+    enum fc_collapse collapse;
+    const char *collapse_name, *facet_names, *cursor, *reader;
+    bool exact, asks_about_law;
     const char *declined[FC_QUERY_DECLINED_MAX];
     uint32_t declined_count;
     bool follow;
@@ -43,6 +44,8 @@ static const struct fc_option options[] = {
      "Also count by " FC_FACET_NAMES
      "as a comma-separated list, or by all of them if LIST is omitted",
      FC_TEXT(facet_names), .flags = OPTION_ARG_OPTIONAL},
+    {"collapse", 0, "service|provider", "List only the cheapest match of each service or provider",
+     FC_TEXT(collapse_name)},
     {"exact", 'e', NULL, "Match only entries with all the words, as typed or inflected",
      FC_FLAG(exact)},
     {"without", 'w', "WORD",
@@ -61,10 +64,12 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     const char *facets = input->facet_names;
-    if (facets && !fc_search_facets(fc_span_str(facets[0] ? facets : "all"), &input->facets)) {
+    if (facets && !fc_search_facets(fc_span_str(facets[0] ? facets : "all"), &input->facets, &input->attributes)) {
         argp_error(state, "invalid --facets \"%s\": the facets are " FC_FACET_NAMES "or all",
                    facets);
     }
+    if (input->collapse_name && !fc_collapse_find(fc_span_str(input->collapse_name), &input->collapse))
+        argp_error(state, "invalid --collapse \"%s\": use service or provider", input->collapse_name);
     if (input->follow && (input->cursor || facets || input->reader))
         argp_error(state, "--follow cannot be combined with --next, --facets or --reader");
     for (int i = 0; i < input->word_count; i++) {
@@ -113,7 +118,7 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     struct fc_query_hit *out = &shown->hit;
     struct fc_query_origin *others = shown->others;
     *out = (struct fc_query_hit){0};
-    uint32_t fields = fc_unpack_array(in, 22, 30);
+    uint32_t fields = fc_unpack_array(in, 22, 33);
     out->participant = fc_message_get_hash(in);
     out->key_hash = fc_message_get_hash(in);
     out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
@@ -159,8 +164,14 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
         out->card = fc_unpack_bin(in, FC_RESPONSE_CARD_BYTES_MAX);
     if (fields > 28)
         out->attestations = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
-    if (fields > 29)
+    if (fields > 29) {
         out->monthly = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
+        out->machine = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
+        const uint64_t distance = fc_unpack_uint(in, UINT32_MAX);
+        out->has_distance = distance > 0;
+        out->distance_km = (uint32_t)(distance - out->has_distance);
+        out->more = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    }
     shown->check.now_ms = fc_clock_wall_ms();
 }
 
@@ -202,9 +213,12 @@ static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUER
 }
 
 /* Only a facet that was asked for is answered. */
-static enum fc_facet get_facet(struct fc_unpack *in)
+static const char *get_facet_name(struct fc_unpack *in)
 {
-    return fc_facet_numbered(fc_unpack_uint(in, FC_FACETS - 1));
+    const bool is_attribute = fc_unpack_array(in, 3, 4) == 4;
+    const enum fc_facet facet = fc_facet_numbered(fc_unpack_uint(in, FC_FACETS - 1));
+    const enum fc_attribute attribute = is_attribute ? fc_attribute_named(fc_unpack_str(in, 64)) : FC_ATTRIBUTES;
+    return attribute < FC_ATTRIBUTES ? fc_attributes[attribute].name : fc_facet_name(facet);
 }
 
 static struct fc_query_value get_value(struct fc_unpack *in)
@@ -270,9 +284,9 @@ static void print_warnings(const struct shown *shown)
 }
 
 /* What the page's card says of a service: its price, certificates, locations and law. */
-static void print_card(struct fc_client *client, const struct fc_query_hit *hit, uint64_t now_ms)
+static void print_card(struct fc_client *client, const struct fc_query_hit *hit, uint64_t now_ms, bool asks_about_law)
 {
-    const struct fc_row_reader reader = {fc_words_choose("en"), "", now_ms};
+    const struct fc_row_reader reader = {fc_words_choose("en"), "", now_ms, asks_about_law};
     struct fc_buf content = {0};
     struct fc_document document = {0};
     struct fc_fact_rows rows = {0};
@@ -378,7 +392,7 @@ static void print_offers_progress(const struct progress *progress)
                progress->pending_offers, progress->pending_offers == 1 ? "entry" : "entries");
 }
 
-static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct shown *shown, uint64_t now_ms)
+static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct shown *shown, uint64_t now_ms, bool asks_about_law)
 {
     const struct fc_query_hit *hit = &shown->hit;
     char age[FC_CLOCK_TEXT_BYTES];
@@ -416,7 +430,11 @@ static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct
         print_text(cli, &hit->snippet, 300);
         putchar('\n');
     }
-    print_card(client, hit, now_ms);
+    print_card(client, hit, now_ms, asks_about_law);
+    if (hit->has_distance)
+        printf("  %" PRIu32 " km away\n", hit->distance_km);
+    if (hit->more > 0)
+        printf("  and %" PRIu32 " more of its group\n", hit->more);
     search_print_reasons(hit);
     for (uint32_t i = 0; i < hit->other_count; i++) {
         fputs("  also by", stdout);
@@ -429,11 +447,10 @@ static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct
 
 static void print_facet(struct fc_cli *cli, struct fc_unpack *in)
 {
-    fc_unpack_array(in, 3, 3);
-    enum fc_facet facet = get_facet(in);
+    const char *name = get_facet_name(in);
     uint32_t count = fc_unpack_array(in, 0, FC_QUERY_FACET_VALUES_MAX);
     if (count > 0)
-        printf("%s%s%s", fc_cli_bold(cli), fc_facet_name(facet), fc_cli_plain(cli));
+        printf("%s%s%s", fc_cli_bold(cli), name, fc_cli_plain(cli));
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
         struct fc_query_value value = get_value(in);
         fputs(i ? ", " : "  ", stdout);
@@ -483,10 +500,10 @@ static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, co
         if (in->err == FC_OK) {
             if (shown.hit.partial && partial++ == 0)
                 puts("-- with some of the words:");
-            print_hit(cli, client, &shown, now_ms);
+            print_hit(cli, client, &shown, now_ms, input->asks_about_law);
         }
     }
-    uint32_t facets = fc_unpack_array(in, 0, FC_FACETS);
+    uint32_t facets = fc_unpack_array(in, 0, FC_FACETS + FC_ATTRIBUTES);
     for (uint32_t i = 0; i < facets && in->err == FC_OK; i++)
         print_facet(cli, in);
     struct fc_span next = fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX);
@@ -519,10 +536,9 @@ static void hit_json(struct fc_json *json, const struct shown *shown)
 
 static void facet_json(struct fc_json *json, struct fc_unpack *in)
 {
-    fc_unpack_array(in, 3, 3);
-    enum fc_facet facet = get_facet(in);
+    const char *name = get_facet_name(in);
     uint32_t count = fc_unpack_array(in, 0, FC_QUERY_FACET_VALUES_MAX);
-    fc_json_object(json, fc_facet_name(facet));
+    fc_json_object(json, name);
     fc_json_array(json, "values");
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
         struct fc_query_value value = get_value(in);
@@ -551,7 +567,7 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
         hit_json(json, &shown);
     }
     fc_json_end(json);
-    uint32_t facets = fc_unpack_array(in, 0, FC_FACETS);
+    uint32_t facets = fc_unpack_array(in, 0, FC_FACETS + FC_ATTRIBUTES);
     fc_json_object(json, "facets");
     for (uint32_t i = 0; i < facets && in->err == FC_OK; i++)
         facet_json(json, in);
@@ -610,7 +626,10 @@ static bool has_newer_filter(const struct fc_query *query)
 
 static enum fc_ask_level level_needed(const struct fc_query *query)
 {
-    if (query->sort == FC_QUERY_MONTHLY_UP || query->sort == FC_QUERY_MONTHLY_DOWN ||
+    for (uint16_t i = 0; i < query->term_count; i++)
+        if (fc_query_is_machine(query->terms[i].field))
+            return FC_ASK_COSTS;
+    if (query->sort >= FC_QUERY_MONTHLY_UP ||
         fc_query_has_field(query, FC_QUERY_MONTHLY) || fc_query_has_field(query, FC_QUERY_MIN_TERM))
         return FC_ASK_COSTS;
     return has_newer_filter(query) ? FC_ASK_CHECKED : FC_ASK_PLAIN;
@@ -628,7 +647,8 @@ static enum fc_err read_note(struct fc_cli *cli, struct input *input)
     } else if (input->note.text[0]) {
         fc_cli_note(cli, "%s", input->note.text);
     }
-    input->level_min = level_needed(&query);
+    input->asks_about_law = fc_query_is_about_law(&query);
+    input->level_min = input->collapse != FC_COLLAPSE_NONE ? FC_ASK_COSTS : level_needed(&query);
     return err;
 }
 
@@ -647,7 +667,7 @@ static void put_question(struct fc_buf *arguments, const struct input *input, st
                          bool together, enum fc_ask_level level)
 {
     const uint32_t known = level >= FC_ASK_CHECKED ? FC_FACETS_ALL : (1u << RELEASED_FACETS) - 1;
-    fc_pack_array(arguments, 8 + (level > FC_ASK_PLAIN));
+    fc_pack_array(arguments, 8 + (level > FC_ASK_PLAIN) + 2 * (level >= FC_ASK_COSTS));
     fc_pack_str(arguments, query);
     fc_pack_uint(arguments, input->limit);
     fc_pack_uint(arguments, fc_facets_to_numbers(input->facets) & known);
@@ -660,6 +680,13 @@ static void put_question(struct fc_buf *arguments, const struct input *input, st
         fc_pack_str(arguments, fc_span_str(input->declined[i]));
     if (level > FC_ASK_PLAIN)
         fc_pack_uint(arguments, level);
+    if (level < FC_ASK_COSTS)
+        return;
+    fc_pack_uint(arguments, input->collapse);
+    fc_pack_array(arguments, (uint32_t)__builtin_popcount(input->attributes));
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++)
+        if (input->attributes >> i & 1)
+            fc_pack_str(arguments, fc_span_str(fc_attributes[i].name));
 }
 
 static enum fc_err ask(struct fc_client *client, const struct input *input, struct fc_span query,
@@ -726,7 +753,7 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
 static enum fc_err show_hit(struct fc_cli *cli, struct fc_client *client, const struct shown *shown)
 {
     if (!cli->json) {
-        print_hit(cli, client, shown, fc_clock_wall_ms());
+        print_hit(cli, client, shown, fc_clock_wall_ms(), false);
         return FC_OK;
     }
     struct fc_json *json = fc_json_create();
@@ -779,7 +806,7 @@ static bool is_word_left_out(const char *arg)
     uint32_t facets = 0;
     if (arg[0] != '-' || !isalpha((unsigned char)arg[1]) || !isalpha((unsigned char)arg[2]))
         return false;
-    return arg[1] != 'x' && !(arg[1] == 'f' && fc_search_facets(fc_span_str(arg + 2), &facets));
+    return arg[1] != 'x' && !(arg[1] == 'f' && fc_search_facets(fc_span_str(arg + 2), &facets, &facets));
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)

@@ -49,6 +49,13 @@ void fc_attestation_members_json(struct fc_json *json, const struct fc_attestati
     put_text(json, "scope", attestation->scope);
     if (attestation->edited)
         fc_json_bool(json, "edited_since", true);
+    if (attestation->caveats != 0) {
+        fc_json_array(json, "caveats");
+        for (unsigned i = 0; i < FC_CAVEATS; i++)
+            if (attestation->caveats >> i & 1)
+                fc_json_text(json, NULL, fc_caveat_name((enum fc_caveat)i));
+        fc_json_end(json);
+    }
     fc_json_hash(json, "participant", &attestation->participant);
     fc_json_text(json, "key", attestation->key);
     fc_json_hash(json, "key_hash", &key_hash);

@@ -8,6 +8,7 @@
 #include "node/control/render/description.h"
 #include "node/control/render/price_json.h"
 #include "store/model/codes/schemes.h"
+#include "store/model/description/machine_json.h"
 
 struct writer {
     struct fc_json *json;
@@ -322,6 +323,7 @@ static void put_terms(const struct writer *writer, const struct fc_description *
     put_policies(writer, about->policies);
     put_text(writer, "offer_id", about->offer_id);
     fc_prices_json(writer->json, about, writer->files->now_ms);
+    fc_machine_json(writer->json, about, false);
     put_flag(writer, "free", about->free);
     put_flag(writer, "personal_data", about->personal_data);
     put_certificates(writer, about);

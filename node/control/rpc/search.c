@@ -37,7 +37,7 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
     bool costs = level >= FC_ASK_COSTS;
     bool opened = checked || (explained && hit->view > 0);
     bool judged = opened || (explained && hit->verdict != FC_VERDICT_NONE);
-    fc_pack_array(out, standing ? 22 + explained + judged + opened + 4 * checked + costs : 18);
+    fc_pack_array(out, standing ? 22 + explained + judged + opened + 4 * checked + 4 * costs : 18);
     fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
     fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
     fc_pack_str(out, hit->key);
@@ -83,14 +83,21 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
         put_card(out, hit->card);
         fc_pack_bin(out, hit->attestations);
     }
-    if (costs)
+    if (costs) {
         fc_pack_str(out, hit->monthly);
+        fc_pack_str(out, hit->machine);
+        fc_pack_uint(out, hit->has_distance ? 1 + (uint64_t)hit->distance_km : 0);
+        fc_pack_uint(out, hit->more);
+    }
 }
 
-static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
+/* `attribute`: the name of the attribute that it counts; NULL: it is a facet. */
+static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet, const char *attribute)
 {
-    fc_pack_array(out, 3);
-    fc_pack_uint(out, fc_facets[facet->facet].number);
+    fc_pack_array(out, attribute ? 4 : 3);
+    fc_pack_uint(out, attribute ? 0 : fc_facets[facet->facet].number);
+    if (attribute)
+        fc_pack_str(out, fc_span_str(attribute));
     fc_pack_array(out, facet->value_count);
     for (uint32_t i = 0; i < facet->value_count; i++) {
         fc_pack_array(out, 3);
@@ -116,9 +123,18 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
     fc_pack_array(out, result->hit_count);
     for (uint32_t i = 0; i < result->hit_count; i++)
         put_hit(out, &result->hits[i], standings ? &standings[i] : NULL, level);
-    fc_pack_array(out, result->facet_count);
+    uint32_t counted = result->facet_count;
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++)
+        counted += result->attributes[i].value_count > 0;
+    fc_pack_array(out, counted);
     for (uint32_t i = 0; i < result->facet_count; i++)
-        put_facet(out, &result->facets[i]);
+        put_facet(out, &result->facets[i], NULL);
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
+        const struct fc_attribute_counts *of = &result->attributes[i];
+        if (of->value_count > 0)
+            put_facet(out, &(struct fc_query_facet){0, of->values, of->value_count, of->others},
+                      fc_attributes[i].name);
+    }
     fc_pack_str(out, result->next);
     if (!standings)
         return;
@@ -244,6 +260,12 @@ enum fc_err fc_service_ask(struct fc_call *call)
     for (uint32_t i = 0; i < declined && err == FC_OK; i++)
         err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
     uint64_t level = call->arguments > 8 ? fc_unpack_uint(&call->in, FC_ASK_COSTS) : 0;
+    if (level >= FC_ASK_COSTS) {
+        query.collapse = (enum fc_collapse)fc_unpack_uint(&call->in, FC_COLLAPSE_AUTO);
+        for (uint32_t left = fc_unpack_array(&call->in, 0, 32); left > 0; left--)
+            query.attributes |= 1u << fc_attribute_named(fc_unpack_str(&call->in, 64));
+        query.attributes &= FC_ATTRIBUTES_ALL;
+    }
     if (err == FC_OK)
         err = parse(call, &query, text);
     if (err != FC_OK)

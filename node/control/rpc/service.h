@@ -86,7 +86,7 @@ enum {
                                                    language]...]. With a ninth argument 1, \
  each HIT ends with its reasons, and the answer with the suggested filters \
  and the number of truncated entries; with 2, each HIT also with its signature, warnings, \
- card and attestations, and the answer with what is pending */                                   \
+ card and attestations, and the answer with what is pending; for 3, see search_reasons.h */      \
     X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key)] -> [the  \
                                                    same four to go on from, more, [[participant,   \
                                                    H(key)]...]]: what came since that the query    \

@@ -96,13 +96,6 @@ void fc_page_file_rows(const struct fc_html_page *page, const struct fc_fact_row
     }
 }
 
-void fc_page_card_rows(struct fc_html_page *page, const struct fc_fact_rows *rows)
-{
-    for (uint32_t i = 0; i < rows->count; i++)
-        for (uint32_t k = 0; k < rows->list[i].card.count; k++)
-            fc_markup(&page->main, NULL, "<span>%s</span> ", rows->list[i].card.items[k]);
-}
-
 static void put_card_certificate(struct fc_html_page *page, const struct fc_row_item *item)
 {
     struct fc_buf *out = &page->main;

@@ -22,9 +22,6 @@ void fc_page_facts(struct fc_html_page *page, const struct fc_description *descr
 void fc_page_negotiation(struct fc_html_page *page, const struct fc_description *description,
                          const struct fc_json_value *negotiation);
 
-/* Appends the short texts that the rows provide for a card. */
-void fc_page_card_rows(struct fc_html_page *page, const struct fc_fact_rows *rows);
-
 /* Appends the certifications, such as ISO 27001, that the rows provide for a card. An attested one
  * can be expanded to show who attested it. */
 void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_rows *rows);

@@ -6,10 +6,13 @@
  * FC_E_MISSING while there is no index. */
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "node/control/rpc/signature.h"
 #include "node/http/html/internal.h"
+#include "node/http/html/machine_table.h"
+#include "node/http/html/page_facts.h"
 #include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/search_hit.h"
@@ -76,9 +79,42 @@ static void summarise_hits(struct fc_html_page *page, const struct fc_query_resu
     }
 }
 
-/* Appends the list of hits, each with its warnings, and the link to the next page. */
+/* Appends the hits as a table if most of them are machines, and otherwise as cards. */
+static void put_hits(struct fc_html_page *page, const struct fc_readable *readable,
+                     const struct fc_query *query, const struct fc_query_result *result,
+                     const struct fc_hit_check *checks)
+{
+    const struct fc_row_reader reader = fc_page_row_reader(page);
+    struct fc_hit_rows *rows = calloc(result->hit_count + 1, sizeof *rows);
+    uint32_t machines = 0;
+    page->main.failed |= !rows;
+    for (uint32_t i = 0; rows && i < result->hit_count; i++) {
+        page->main.failed |=
+            fc_hit_rows_read(readable, query, &result->hits[i], &reader, &rows[i]) != FC_OK;
+        machines += fc_hit_rows_are_machine(&rows[i]);
+    }
+    const bool as_table = 2 * machines > result->hit_count && page->feed_query.len > 0;
+    if (as_table)
+        fc_page_machines_begin(page, query);
+    else
+        fc_markup(&page->main, page->words,
+                  "<ol id=\"results\" tabindex=\"-1\" class=\"results\" "
+                  "aria-label=\"{search.results}\">\n");
+    for (uint32_t i = 0; rows && i < result->hit_count; i++) {
+        (as_table ? fc_page_machine : fc_page_search_hit)(page, &result->hits[i], &rows[i],
+                                                          checks[i].warnings);
+        fc_hit_rows_finish(&rows[i]);
+    }
+    if (as_table)
+        fc_page_machines_end(page);
+    else
+        fc_markup(&page->main, NULL, "</ol>\n");
+    free(rows);
+}
+
+/* Appends the hits, each with its warnings, and the link to the next page. */
 static void put_result(struct fc_html_page *page, const struct fc_readable *readable,
-                       const struct fc_query_result *result)
+                       const struct fc_query *query, const struct fc_query_result *result)
 {
     struct fc_hit_check checks[FC_QUERY_LIMIT_MAX];
     if (fc_signature_of_hits(readable->replica, readable->views, result, fc_http_now_ms(page->call),
@@ -88,12 +124,7 @@ static void put_result(struct fc_html_page *page, const struct fc_readable *read
     }
 
     page->has_results = true;
-    fc_markup(
-        &page->main, page->words,
-        "<ol id=\"results\" tabindex=\"-1\" class=\"results\" aria-label=\"{search.results}\">\n");
-    for (uint32_t i = 0; i < result->hit_count; i++)
-        fc_page_search_hit(page, readable, &result->hits[i], checks[i].warnings);
-    fc_markup(&page->main, NULL, "</ol>\n");
+    put_hits(page, readable, query, result, checks);
     if (result->hit_count == 0)
         fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
 
@@ -129,7 +160,9 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
     set_query_languages(query, page);
     query->together = true;        /* merge copies of a dataset into one hit */
     query->hide_supporting = true; /* leave out addresses, prices, labels and the like */
+    query->collapse = FC_COLLAPSE_AUTO;
     query->facets = FC_FORM_FACETS;
+    query->attributes = FC_ATTRIBUTES_ALL;
     if (page->feed_query.len == 0) { /* the front page: no text and no filters */
         query->sort = FC_QUERY_NEWEST;
         query->facets |= 1u << FC_FACET_THEME;
@@ -151,7 +184,7 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
     if (err == FC_OK) {
         fc_page_verdict_note(page, result);
         fc_page_attestation_notes(page, result);
-        put_result(page, readable, result);
+        put_result(page, readable, query, result);
         fc_page_search_notes(page, readable, query, result);
     } else if (err == FC_E_MISSING) { /* not 503, which proxies may replace with their own page */
         fc_markup(&page->main, page->words,
@@ -260,7 +293,7 @@ void fc_page_provider(struct fc_http_call *call)
     summarise_hits(&page, result);
     fc_markup(&page.main, NULL, "<h1><bdi>%.*s</bdi></h1>\n<p class=\"hash muted\">%.*s</p>\n",
               FC_SPAN_ARGS(name), FC_SPAN_ARGS(id));
-    put_result(&page, &readable, result);
+    put_result(&page, &readable, &query, result);
     fc_query_result_destroy(result);
     fc_page_reply(&page, 200);
 }

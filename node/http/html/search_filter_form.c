@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/http/rows/search_layout.h"
 #include "node/http/rows/value_names.h"
 #include "node/http/v1/search_filters.h"
 
@@ -161,6 +162,54 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
     fc_markup(&page->main, NULL, "</fieldset>\n");
 }
 
+static void put_text_field(struct fc_html_page *page, const char *name, const char *label_key,
+                           const char *unit, const char *placeholder)
+{
+    fc_markup(&page->main, NULL,
+              "<label>%s%s%s%s <input class=\"field\" name=\"%s\" value=\"%.*s\" "
+              "placeholder=\"%s\"></label> ",
+              fc_word(page->words, label_key), unit[0] ? " (" : "", unit, unit[0] ? ")" : "", name,
+              FC_SPAN_ARGS(query_value(page, name)), placeholder);
+}
+
+enum { PARAMETER_BYTES = 48 };
+
+/* Writes the parameter of an attribute's field: a code, or the end of a range that buyers ask for.
+ */
+static const char *parameter_of(enum fc_attribute attribute, char out[PARAMETER_BYTES])
+{
+    const struct fc_attribute_definition *definition = &fc_attributes[attribute];
+    const char *bound = definition->lower_is_better ? "_max" : "_min";
+    (void)snprintf(out, PARAMETER_BYTES, "%s%s", definition->name,
+                   definition->type == FC_ATTRIBUTE_QUANTITY ? bound : "");
+    return out;
+}
+
+/* Appends a field for each attribute that the results state, and those of `near`. */
+static void put_size_fields(struct fc_html_page *page, const struct fc_query_result *result)
+{
+    fc_markup(&page->main, page->words,
+              "<fieldset><legend>{filter.size}</legend><div class=\"typed sizes\">");
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
+        const struct fc_attribute_definition *attribute = &fc_attributes[i];
+        const bool is_stated = result && result->attributes[i].value_count > 0;
+        char name[PARAMETER_BYTES], key[PARAMETER_BYTES], example[FC_ATTRIBUTE_CODE_BYTES] = "";
+        const char *hint =
+            attribute->lower_is_better ? "≤" : fc_word(page->words, "filter.at_least");
+        if (query_value(page, parameter_of((enum fc_attribute)i, name)).len == 0 && !is_stated)
+            continue;
+        if (is_stated)
+            (void)snprintf(example, sizeof example, "%.*s",
+                           FC_SPAN_ARGS(result->attributes[i].values[0].value));
+        (void)snprintf(key, sizeof key, "field.%s", attribute->name);
+        put_text_field(page, name, key, fc_attribute_unit_symbol((enum fc_attribute)i),
+                       attribute->type == FC_ATTRIBUTE_QUANTITY ? hint : example);
+    }
+    put_text_field(page, "near", "filter.near", "", "");
+    put_text_field(page, "near_km", "filter.radius", "", "50");
+    fc_markup(&page->main, NULL, "</div></fieldset>\n");
+}
+
 static void put_date_range(struct fc_html_page *page, const char *title_key, const char *from_name,
                            const char *to_name)
 {
@@ -224,21 +273,39 @@ static bool put_hidden_fields(struct fc_html_page *page)
         " open license format place place_name modified_from modified_to "
         "time_from time_to conforms restricted category certified "
         "hosting-only jurisdiction-only exit lifecycle price monthly_max min-term "
-        "attested provider-attested ";
+        "attested provider-attested near near_km ";
     bool has_filter = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        char padded_name[32];
+        char padded_name[32], parameter[PARAMETER_BYTES];
         struct fc_span value;
+        bool has_field = false;
+        for (unsigned k = 0; k < FC_ATTRIBUTES; k++)
+            has_field |= strcmp(names[i], parameter_of((enum fc_attribute)k, parameter)) == 0;
         for (size_t k = 0; fc_http_query_at(page->call, names[i], k, &value); k++) {
             snprintf(padded_name, sizeof padded_name, " %s ", names[i]);
             has_filter = has_filter || value.len > 0;
-            if (value.len > 0 && !strstr(with_field, padded_name)) {
+            if (value.len > 0 && !strstr(with_field, padded_name) && (!has_field || k > 0)) {
                 fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
                           names[i], FC_SPAN_ARGS(value));
             }
         }
     }
     return has_filter;
+}
+
+/* Appends the group's fields, if this form has any for it. */
+static void put_group(struct fc_html_page *page, const struct fc_query_result *result,
+                      const char *name)
+{
+    if (strcmp(name, "size") == 0)
+        put_size_fields(page, result);
+    if (strcmp(name, "date") == 0) {
+        put_date_range(page, "field.modified", "modified_from", "modified_to");
+        put_date_range(page, "field.period", "time_from", "time_to");
+    }
+    for (unsigned i = 0; i < FC_FACETS; i++)
+        if (FC_FORM_FACETS >> i & 1 && strcmp(name, fc_facet_name((enum fc_facet)i)) == 0)
+            put_facet(page, result, (enum fc_facet)i);
 }
 
 void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result *result)
@@ -249,23 +316,11 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
               "<div class=\"facets\">\n",
               filtered ? " open" : "");
 
-    put_facet(page, result, FC_FACET_RESTRICTED);
-    put_facet(page, result, FC_FACET_CATEGORY);
-    put_facet(page, result, FC_FACET_ATTESTED);
-    put_facet(page, result, FC_FACET_PROVIDER_ATTESTED);
-    put_facet(page, result, FC_FACET_CERTIFIED);
-    put_facet(page, result, FC_FACET_HOSTING_ONLY);
-    put_facet(page, result, FC_FACET_JURISDICTION_ONLY);
-    put_facet(page, result, FC_FACET_EXIT);
-    put_facet(page, result, FC_FACET_LIFECYCLE);
-    put_facet(page, result, FC_FACET_PRICE);
-    put_facet(page, result, FC_FACET_FORMAT);
-    put_facet(page, result, FC_FACET_OPEN);
-    put_facet(page, result, FC_FACET_LICENSE);
-    put_facet(page, result, FC_FACET_PLACE);
-    put_facet(page, result, FC_FACET_CONFORMS);
-    put_date_range(page, "field.modified", "modified_from", "modified_to");
-    put_date_range(page, "field.period", "time_from", "time_to");
+#define NAME(name, scope) name,
+    static const char *const groups[] = {FC_FILTER_GROUP_TABLE(NAME)};
+#undef NAME
+    for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++)
+        put_group(page, result, groups[i]);
     put_sort(page);
 
     fc_markup(&page->main, page->words,

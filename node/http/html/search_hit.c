@@ -126,18 +126,28 @@ static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_ca
     }
 }
 
-static void put_card_facts(struct fc_html_page *page, const struct fc_readable *readable,
-                           const struct fc_query_hit *hit)
+/* Appends the texts of the rows about cost, or of all others. */
+static void put_card_rows(struct fc_html_page *page, const struct fc_fact_rows *rows,
+                          bool about_cost)
 {
-    const struct fc_row_reader reader = fc_page_row_reader(page);
+    for (uint32_t i = 0; i < rows->count; i++) {
+        const struct fc_row *row = &rows->list[i];
+        const bool is_cost = strcmp(row->name, "price") == 0 || strcmp(row->name, "monthly") == 0;
+        for (uint32_t k = 0; is_cost == about_cost && k < row->card.count; k++)
+            fc_markup(&page->main, NULL, is_cost ? "<p class=\"cost\">%s</p>" : "<span>%s</span> ",
+                      row->card.items[k]);
+    }
+}
+
+static void put_card_facts(struct fc_html_page *page, const struct fc_query_hit *hit,
+                           const struct fc_hit_rows *rows)
+{
     struct fc_span card = hit->card;
-    struct fc_hit_rows rows;
-    if (fc_hit_rows_read(readable, hit, &reader, &rows) != FC_OK)
-        page->main.failed = true;
-    fc_page_card_certificates(page, &rows.rows);
+    fc_page_card_certificates(page, &rows->rows);
     fc_markup(&page->main, NULL, "<p class=\"file-facts\">");
-    fc_page_card_rows(page, &rows.rows);
-    fc_hit_rows_finish(&rows);
+    put_card_rows(page, &rows->rows, false);
+    if (hit->has_distance)
+        fc_markup(&page->main, NULL, "<span>%s</span> ", rows->site_note);
     put_names(page, card, FC_CARD_FORMAT, 5);
     put_names(page, card, FC_CARD_LICENSE, 2);
     const char *modified = fc_card_next(&card, FC_CARD_MODIFIED);
@@ -147,8 +157,7 @@ static void put_card_facts(struct fc_html_page *page, const struct fc_readable *
     fc_markup(&page->main, NULL, "</p>");
 }
 
-void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *readable,
-                        const struct fc_query_hit *hit, uint32_t warnings)
+void fc_page_hit_link(struct fc_html_page *page, const struct fc_query_hit *hit)
 {
     /* `provider` falls back to the participant's name. The title uses it only if the entry states a
      * provider at all. */
@@ -159,18 +168,34 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *rea
     fc_title_put(&name, page->words, &title);
     char path[FC_API_PAGE_PATH_BYTES];
     fc_api_page_path(&hit->participant, &hit->key_hash, path);
-    fc_markup(&page->main, NULL, "<li class=\"card hit\"><h2><a href=\"%s%s\"><bdi", page->root,
-              path);
+    fc_markup(&page->main, NULL, "<a href=\"%s%s\"><bdi", page->root, path);
     fc_markup_language(&page->main, hit->name.language);
-    fc_markup(&page->main, NULL, ">%.*s</bdi></a></h2>", FC_SPAN_ARGS(name));
+    fc_markup(&page->main, NULL, ">%.*s</bdi></a>", FC_SPAN_ARGS(name));
     fc_buf_finish(&name);
+}
 
-    if (hit->snippet.text.len > 0) {
-        fc_markup(&page->main, NULL, "<p class=\"snippet\"");
-        fc_markup_language(&page->main, hit->snippet.language);
-        fc_markup(&page->main, NULL, ">%.*s</p>", FC_SPAN_ARGS(hit->snippet.text));
-    }
-    put_card_facts(page, readable, hit);
+void fc_page_hit_more(struct fc_html_page *page, const struct fc_query_hit *hit,
+                      const struct fc_hit_rows *rows)
+{
+    struct fc_span sort = fc_span_str("");
+    const char *message = fc_word(page->words, "hit.more"), *mark = strstr(message, "{count}");
+    char count[16];
+    if (rows->group.len == 0 || !mark)
+        return;
+    (void)snprintf(count, sizeof count, "%u", hit->more);
+    if (!fc_http_query(page->call, "sort", &sort) ||
+        !fc_query_sort_find(sort, &(enum fc_query_sort){0}))
+        sort = fc_span_str("");
+    fc_markup(&page->main, NULL,
+              " <a class=\"siblings\" rel=\"nofollow\" "
+              "href=\"%s/search?%.*s&amp;%.*s&amp;sort=%.*s\">%.*s%s%s</a>",
+              page->root, FC_SPAN_ARGS(page->feed_query), FC_SPAN_ARGS(rows->group),
+              FC_SPAN_ARGS(sort), (int)(mark - message), message, count, mark + strlen("{count}"));
+}
+
+void fc_page_hit_badges(struct fc_html_page *page, const struct fc_query_hit *hit,
+                        uint32_t warnings)
+{
     fc_page_warnings(page, warnings, NULL);
     /* A hit from a private view is a decrypted restricted offer. */
     if (hit->view != 0) {
@@ -179,6 +204,23 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *rea
         page->restricted = true;
     }
     fc_page_verdict_badge(page, hit->verdict);
+}
+
+void fc_page_search_hit(struct fc_html_page *page, const struct fc_query_hit *hit,
+                        const struct fc_hit_rows *rows, uint32_t warnings)
+{
+    const struct fc_span provider = fc_title_provider(hit->provider, hit->member);
+    fc_markup(&page->main, NULL, "<li class=\"card hit\"><h2>");
+    fc_page_hit_link(page, hit);
+    fc_markup(&page->main, NULL, "</h2>");
+    put_card_rows(page, &rows->rows, true);
+    if (hit->snippet.text.len > 0) {
+        fc_markup(&page->main, NULL, "<p class=\"snippet\"");
+        fc_markup_language(&page->main, hit->snippet.language);
+        fc_markup(&page->main, NULL, ">%.*s</p>", FC_SPAN_ARGS(hit->snippet.text));
+    }
+    put_card_facts(page, hit, rows);
+    fc_page_hit_badges(page, hit, warnings);
 
     /* With FC_SAID_MEMBER, the hit's country is merely that of the publishing participant. It is
      * not shown beside the name of a different provider. */
@@ -187,6 +229,7 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_readable *rea
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", FC_SPAN_ARGS(provider),
               provider.len && country.len ? " · " : "",
               FC_SPAN_ARGS(fc_locale_country_name(page->words, country)));
+    fc_page_hit_more(page, hit, rows);
     put_hit_reasons(page, hit);
     put_other_publishers(page, hit);
     fc_markup(&page->main, NULL, "</li>\n");

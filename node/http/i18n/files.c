@@ -3,8 +3,8 @@
 
 #include <pthread.h>
 
+#include "node/http/i18n/page_tables.h"
 #include "node/http/server/http.h"
-#include "store/index/analyser/facets.h"
 
 #include FC_WEB_VERSION_FILE
 
@@ -23,10 +23,7 @@
 FC_WEB(page, "", FC_WEB_PAGE, "")
 #undef FC_WEB
 
-/* What the page calls facets; web_assets.cmake has the table in the version. */
-#define FACET(id, name, ...) "\"" name "\", "
-static const uint8_t facets[] = "export const facets = [" FC_FACET_TABLE(FACET) "];\n";
-#undef FACET
+#define TABLES "js/facets.js"
 
 struct asset {
     const char *name, *media_type;
@@ -35,7 +32,6 @@ struct asset {
 #define FC_WEB(number, name, path, media_type)                                                     \
     {name, media_type, fc_web_##number##_first, fc_web_##number##_last},
 static const struct asset assets[] = {
-    {"js/facets.js", "text/javascript; charset=utf-8", facets, facets + sizeof facets - 1},
 #include FC_WEB_FILES
 };
 #undef FC_WEB
@@ -47,22 +43,31 @@ struct fc_span fc_page_document(void)
 
 void fc_page_files(void (*each)(void *ctx, const char *name, struct fc_span bytes), void *ctx)
 {
+    each(ctx, TABLES, fc_page_tables());
     for (size_t i = 0; i < sizeof assets / sizeof assets[0]; i++) {
         each(ctx, assets[i].name,
              fc_span(assets[i].first, (size_t)(assets[i].last - assets[i].first)));
     }
 }
 
+static void reply_asset(struct fc_http_call *call, const char *media_type, struct fc_span bytes)
+{
+    fc_http_set(call, "Cache-Control", "public, max-age=31536000, immutable");
+    fc_http_etag(call, FC_WEB_VERSION);
+    fc_http_reply_static(call, 200, media_type, bytes);
+}
+
 static void get_asset(struct fc_http_call *call)
 {
     struct fc_span name = fc_http_param(call, "name");
+    if (fc_span_eq(name, fc_span_str(TABLES))) {
+        reply_asset(call, "text/javascript; charset=utf-8", fc_page_tables());
+        return;
+    }
     for (size_t i = 0; i < sizeof assets / sizeof assets[0]; i++) {
         const struct asset *asset = &assets[i];
         if (fc_span_eq(name, fc_span_str(asset->name))) {
-            fc_http_set(call, "Cache-Control", "public, max-age=31536000, immutable");
-            fc_http_etag(call, FC_WEB_VERSION);
-            fc_http_reply_static(call, 200, asset->media_type,
-                                 fc_span(asset->first, (size_t)(asset->last - asset->first)));
+            reply_asset(call, asset->media_type, fc_span(asset->first, (size_t)(asset->last - asset->first)));
             return;
         }
     }

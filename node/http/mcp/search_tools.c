@@ -34,13 +34,14 @@ enum { MCP_HITS_MAX = 50 };
     {.name = (field),                                                                              \
      .description = "Filter by " meaning ": `2024`, `2024-06-30`, `2020..2024` or `>=2024-06`.",   \
      .parameter = (field)},
-#define RANGE(id, field, alias, meaning)                                                           \
+#define RANGE(id, field, alias, meaning, ...)                                                      \
     {.name = (field), .description = "Filter by " meaning ".", .parameter = (field)},
 #define BARE_RANGE(id, field, ...) {.name = (field), .parameter = (field)},
 
 static const char *const orders[] = {"best",   "modified", "-modified", "newest",
                                      "oldest", "name",     "-name",     "price",
                                      "-price", "monthly",  "-monthly",  NULL};
+static const char *const collapses[] = {"service", "provider", NULL};
 static const char *const facets[] = {FC_FACET_TABLE(FC_FACET_NAME) NULL};
 
 static const struct fc_mcp_argument search_arguments[] = {
@@ -55,6 +56,7 @@ static const struct fc_mcp_argument search_arguments[] = {
     FC_FACET_TABLE(FILTER)
     FC_FILTER_DATE_TABLE(DATE)
     FC_FILTER_COST_TABLE(RANGE)
+    FC_FILTER_MACHINE_TABLE(RANGE)
     /* clang-format on */
     {.name = "bbox",
      .description = "Filter by area: `west,south,east,north` in degrees.",
@@ -63,6 +65,11 @@ static const struct fc_mcp_argument search_arguments[] = {
      .type = FC_MCP_ARG_FLAG,
      .description = "Require every word itself, without synonyms, translations or corrections.",
      .parameter = "exact"},
+    {.name = "collapse",
+     .description =
+         "List only the cheapest match of each service or provider; `more` counts the others.",
+     .parameter = "collapse",
+     .choices = collapses},
     {.name = "sort",
      .description = "`best` (default): by relevance. `modified`: the data's latest change first. "
                     "`newest`: the latest arrival at this node first. `monthly`: the lowest "
@@ -99,6 +106,10 @@ static const struct fc_mcp_field hit_fields[] = {
     {"price", FC_MCP_TEXT, .source = "facts.price"},
     {"currency", FC_MCP_TEXT, .source = "facts.currency"},
     {"price_unit", FC_MCP_TEXT, .source = "facts.price_unit"},
+    {"attributes", FC_MCP_OBJECT,
+     .description = "Its size and the like, by the names of their filters."},
+    {"distance_km", FC_MCP_NUMBER},
+    {"more", FC_MCP_NUMBER},
     {"monthly", FC_MCP_OBJECT,
      .description = "What a month of continuous use costs. Compare this, not `price`, and tell the "
                     "user what it assumes and excludes."},

@@ -5,6 +5,7 @@
 #include "node/formats/sheet/service_terms.h"
 #include "node/http/offers/internal.h"
 #include "store/model/codes/codes.h"
+#include "store/model/description/attributes.h"
 #include "store/model/document/country.h"
 #include "store/rdf/graph/names.h"
 
@@ -69,6 +70,13 @@ static void tier_units_json(struct fc_json *json)
         literal_json(json, units[i], units[i]);
 }
 
+/* Each label is the unit in which a bare number is read. */
+static void attributes_json(struct fc_json *json)
+{
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++)
+        literal_json(json, fc_attributes[i].name, fc_attribute_unit_symbol((enum fc_attribute)i));
+}
+
 static void price_types_json(struct fc_json *json)
 {
     literal_json(json, "trial", "trial");
@@ -123,6 +131,7 @@ static const struct input {
     {SCHEMA "creativeWorkStatus", "state", statuses_json},
     {SCHEMA "unitText", "tier-unit", tier_units_json, .owner = SCHEMA "QuantitativeValue"},
     {SCHEMA "unitText", "unit", units_json},
+    {SCHEMA "propertyID", "attribute", attributes_json},
     {SCHEMA "priceType", "price-type", price_types_json},
     {SCHEMA "eligibleRegion", "country", countries_json},
     {SCHEMA "eligibleDuration", .inner = SCHEMA "minValue", .datatype = FC_XSD "decimal",

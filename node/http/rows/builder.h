@@ -75,9 +75,18 @@ void fc_row_not_understood(struct fc_row_builder *builder);
 void fc_row_exit_terms(struct fc_row_builder *builder);
 void fc_row_categories(struct fc_row_builder *builder);
 
+/* machine_rows.c */
+void fc_row_attribute(struct fc_row_builder *builder, enum fc_attribute attribute);
+void fc_row_flavours(struct fc_row_builder *builder);
+void fc_row_variant_of(struct fc_row_builder *builder);
+/* Sets the cells instead of adding items. */
+void fc_row_machine_cells(struct fc_row_builder *builder,
+                          struct fc_row_item cells[FC_MACHINE_COLUMNS]);
+
 /* price_rows.c */
 void fc_row_price(struct fc_row_builder *builder);
 void fc_row_monthly(struct fc_row_builder *builder);
+struct fc_row_item fc_row_monthly_cell(struct fc_row_builder *builder); /* adds nothing */
 
 /* certificate_rows.c */
 void fc_row_certificates(struct fc_row_builder *builder);

@@ -75,7 +75,11 @@ static const char *attestation_warning(struct fc_row_builder *builder,
 {
     switch (fc_attestation_state(attestation, builder->reader->now_ms)) {
     case FC_ATTESTATION_CURRENT:
-        return attestation->edited ? message(builder, "attestation.edited") : NULL;
+        return fc_row_join(
+            builder, attestation->edited ? message(builder, "attestation.edited") : NULL, " · ",
+            attestation->caveats >> FC_CAVEAT_VIA_SERVICE & 1
+                ? message(builder, "attestation.via_service")
+                : NULL);
     case FC_ATTESTATION_NOT_YET:
         return message_with_date(builder, "signature.not_yet", attestation->from_ms);
     case FC_ATTESTATION_EXPIRED:

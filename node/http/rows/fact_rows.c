@@ -379,6 +379,9 @@ static const struct definition definitions[] = {
     {"lifecycle", FC_ROW_LINES, fill_lifecycle, .not_compared = true, .command_label = "lifecycle"},
     {"price", FC_ROW_LINES, fc_row_price, .on_card = true, .command_label = "plans"},
     {"monthly", FC_ROW_LINES, fc_row_monthly, .on_card = true, .command_label = "monthly"},
+    {"flavours", FC_ROW_LINES, fc_row_flavours, .on_card = true, .command_label = "sizes"},
+    {"variant_of", FC_ROW_LINES, fc_row_variant_of, .not_compared = true,
+     .command_label = "variant of"},
     {"labels", FC_ROW_LINES, fc_row_certificates, .on_card = true, .command_label = "certificates"},
     {"provider_attested", FC_ROW_LINES, fc_row_provider_attestations, .on_card = true,
      .command_label = "of provider"},
@@ -440,9 +443,17 @@ enum { DEFINITION_COUNT = sizeof definitions / sizeof definitions[0] };
  * needs. */
 static const char *const *key_fact_names(const struct fc_description *description)
 {
-    static const char *const service[] = {
-        "lifecycle",         "price",       "monthly",        "locations", "jurisdiction", "labels",
-        "provider_attested", "not_counted", "not_understood", NULL};
+    static const char *const service[] = {"lifecycle",
+                                          "price",
+                                          "monthly",
+                                          "locations",
+                                          "jurisdiction",
+                                          "labels",
+                                          "provider_attested",
+                                          "not_counted",
+                                          "not_understood",
+                                          "flavours",
+                                          NULL};
     static const char *const licensed[] = {"lifecycle", "license",   "access_rights", "modified",
                                            "published", "frequency", "period",        "coverage",
                                            "price",     NULL};
@@ -523,7 +534,8 @@ static enum fc_err build_rows(const struct fc_description *description, const st
                                      .feed = feed,
                                      .reader = reader,
                                      .arena = &out->arena};
-    struct fc_row *list = fc_arena_alloc(&out->arena, DEFINITION_COUNT * sizeof *list);
+    struct fc_row *list =
+        fc_arena_alloc(&out->arena, (DEFINITION_COUNT + FC_ATTRIBUTES) * sizeof *list);
     const char *const *keys = key_fact_names(description);
     if (!list)
         return FC_E_NOMEM;
@@ -535,6 +547,14 @@ static enum fc_err build_rows(const struct fc_description *description, const st
         for (size_t i = 0; i < DEFINITION_COUNT; i++)
             if (strcmp(definitions[i].name, *key) == 0 && (!for_card || definitions[i].on_card))
                 add_row(&builder, &definitions[i], FC_ROW_KEY, list, &out->count);
+    for (unsigned i = 0; description->attributes && i < FC_ATTRIBUTES; i++) {
+        const char *name = fc_attributes[i].name;
+        fc_row_attribute(&builder, (enum fc_attribute)i);
+        end_row(&builder,
+                (struct fc_row){
+                    .name = name, .section = FC_ROW_KEY, .compared = true, .command_label = name},
+                list, &out->count);
+    }
 
     for (size_t i = 0; i < DEFINITION_COUNT; i++) {
         const struct definition *definition = &definitions[i];
@@ -546,6 +566,8 @@ static enum fc_err build_rows(const struct fc_description *description, const st
             definition->section == FC_ROW_KEY ? FC_ROW_DETAILS : definition->section;
         add_row(&builder, definition, section, list, &out->count);
     }
+    if (for_card && description->kind && strcmp(description->kind, "service") == 0)
+        fc_row_machine_cells(&builder, out->cells);
     return finish_building(&builder);
 }
 

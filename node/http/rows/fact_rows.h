@@ -10,6 +10,7 @@
 #include <stdio.h>
 
 #include "node/http/i18n/messages.h"
+#include "node/http/rows/search_layout.h"
 #include "store/util/arena.h"
 
 /* The person for whom the rows are made. */
@@ -18,6 +19,7 @@ struct fc_row_reader {
     /* preferred languages (fc_languages_read), for choosing among an entry's texts */
     const char *languages;
     uint64_t now_ms;
+    bool asks_about_law; /* in a search; only then do cards say which parties are not stated */
 };
 
 /* How far a certification, such as ISO 27001, can be relied on. */
@@ -85,6 +87,8 @@ struct fc_row {
 struct fc_fact_rows { /* in the order in which they are shown; none is empty */
     const struct fc_row *list;
     uint32_t count;
+    /* With `for_card`: a service's cells in the table of machines. */
+    struct fc_row_item cells[FC_MACHINE_COLUMNS];
     struct fc_arena arena;
 };
 
@@ -120,7 +124,7 @@ void fc_fact_rows_finish(struct fc_fact_rows *rows);
 bool fc_row_item_is_visible(const struct fc_row_item *item);
 bool fc_row_is_visible(const struct fc_row *row);
 
-/* Writes the member "rows", as the schema "Row" of openapi.json. */
+/* Writes the member "rows", as the schema "Row" of openapi.json, and "cells" if there are any. */
 void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows);
 
 /* Prints the rows that have a `command_label`, and the warnings of the others. */

@@ -16,6 +16,8 @@ static const char *message(const struct fc_row_builder *builder, const char *key
 
 /* -- hosting and jurisdictions ----------------------------------------------------------------- */
 
+enum { TOWNS_SHOWN = 100 };
+
 /* Adds where the service is hosted. `site_codes` names the sites whose place is not stated, such as
  * "fsn1". */
 void fc_row_hosting(struct fc_row_builder *builder)
@@ -35,8 +37,21 @@ void fc_row_hosting(struct fc_row_builder *builder)
                    .text = places,
                    .note = codes ? fc_row_format_message(builder, "hosting.sites", codes) : NULL,
                    .warning = warning});
+    const char *towns = NULL;
+    for (uint32_t i = 0; i < description->site_count && i < TOWNS_SHOWN; i++)
+        if (description->sites[i].country)
+            towns = fc_row_join(builder, towns, ", ", description->sites[i].town);
+    if (towns)
+        fc_row_add(builder,
+                   (struct fc_row_item){.text = description->site_count > TOWNS_SHOWN
+                                                    ? fc_row_join(builder, towns, ", ", "…")
+                                                    : towns});
     if (places)
-        fc_row_add_card(builder, fc_row_format_message(builder, "card.locations", places), 0);
+        fc_row_add_card(builder,
+                        fc_row_join(builder,
+                                    fc_row_format_message(builder, "card.locations", places), ": ",
+                                    towns),
+                        0);
     if (places && warning)
         fc_row_add_card(builder, warning, 0);
 }
@@ -137,7 +152,7 @@ void fc_row_jurisdictions(struct fc_row_builder *builder)
     /* Beside "Law of France", "Not stated: governing law" would read as a contradiction. */
     const char *on_card =
         unstated_text(builder, jurisdictions->unstated & ~(1U << FC_JURISDICTION_LAW));
-    if (on_card && jurisdictions->count > 0)
+    if (on_card && jurisdictions->count > 0 && builder->reader->asks_about_law)
         fc_row_add_card(builder, on_card, 0);
 }
 

@@ -32,9 +32,9 @@ static void put_optional_text(struct fc_json *json, const char *key, const char 
         fc_json_text(json, key, text);
 }
 
-static void put_item(struct fc_json *json, const struct fc_row_item *item)
+static void put_item(struct fc_json *json, const char *key, const struct fc_row_item *item)
 {
-    fc_json_object(json, NULL);
+    fc_json_object(json, key);
     put_optional_text(json, "text", item->text);
     put_optional_text(json, "href", item->href);
     put_optional_text(json, "note", item->note);
@@ -66,12 +66,12 @@ static void put_row(struct fc_json *json, const struct fc_row *row)
     fc_json_array(json, "items");
     for (uint32_t i = 0; i < row->count; i++)
         if (fc_row_item_is_visible(&row->items[i]))
-            put_item(json, &row->items[i]);
+            put_item(json, NULL, &row->items[i]);
     fc_json_end(json);
     if (row->card_item_count > 0) {
         fc_json_array(json, "card_items");
         for (uint32_t i = 0; i < row->card_item_count; i++)
-            put_item(json, &row->card_items[i]);
+            put_item(json, NULL, &row->card_items[i]);
         fc_json_end(json);
     }
     if (row->card.count > 0) {
@@ -83,6 +83,23 @@ static void put_row(struct fc_json *json, const struct fc_row *row)
     fc_json_end(json);
 }
 
+static void put_cells(struct fc_json *json, const struct fc_row_item cells[FC_MACHINE_COLUMNS])
+{
+#define NAME(id, name, ...) name,
+    static const char *const names[] = {FC_MACHINE_COLUMN_TABLE(NAME)};
+#undef NAME
+    unsigned count = 0;
+    for (unsigned i = 0; i < FC_MACHINE_COLUMNS; i++) {
+        if (!fc_row_item_is_visible(&cells[i]))
+            continue;
+        if (count++ == 0)
+            fc_json_object(json, "cells");
+        put_item(json, names[i], &cells[i]);
+    }
+    if (count > 0)
+        fc_json_end(json);
+}
+
 void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows)
 {
     fc_json_array(json, "rows");
@@ -90,6 +107,7 @@ void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows)
         if (fc_row_is_visible(&rows->list[i]))
             put_row(json, &rows->list[i]);
     fc_json_end(json);
+    put_cells(json, rows->cells);
 }
 
 /* -- lines ------------------------------------------------------------------------------------- */

@@ -202,14 +202,9 @@ static bool is_obvious(const struct fc_price_period *period, const struct fc_mon
                                     period->main_charge->per == FC_PER_MONTH));
 }
 
-void fc_row_monthly(struct fc_row_builder *builder)
+/* The figure, with what it assumes and leaves out as its note. */
+static struct fc_row_item monthly_item(struct fc_row_builder *builder, struct fc_monthly monthly)
 {
-    const struct fc_description *description = builder->description;
-    const struct fc_price_period *period =
-        fc_price_period_on(description->prices, fc_day_of(builder->reader->now_ms));
-    const struct fc_monthly monthly = fc_desc_monthly(description, period);
-    if (!monthly.is_known || (monthly.cents == 0 && is_obvious(period, &monthly)))
-        return;
     const char *amount =
         monthly.cents == 0
             ? message(builder, "price.free")
@@ -221,14 +216,37 @@ void fc_row_monthly(struct fc_row_builder *builder)
     const char *note = NULL;
     for (size_t i = 0; i < sizeof remarks / sizeof remarks[0]; i++)
         note = fc_row_join(builder, note, " · ", remarks[i]);
+    return (struct fc_row_item){.text = text, .note = note};
+}
+
+static const struct fc_price_period *current_period(const struct fc_row_builder *builder)
+{
+    return fc_price_period_on(builder->description->prices, fc_day_of(builder->reader->now_ms));
+}
+
+struct fc_row_item fc_row_monthly_cell(struct fc_row_builder *builder)
+{
+    const struct fc_monthly monthly =
+        fc_desc_monthly(builder->description, current_period(builder));
+    return monthly.is_known ? monthly_item(builder, monthly) : (struct fc_row_item){0};
+}
+
+void fc_row_monthly(struct fc_row_builder *builder)
+{
+    const struct fc_price_period *period = current_period(builder);
+    const struct fc_monthly monthly = fc_desc_monthly(builder->description, period);
+    if (!monthly.is_known || (monthly.cents == 0 && is_obvious(period, &monthly)))
+        return;
+    struct fc_row_item item = monthly_item(builder, monthly);
     if (!is_obvious(period, &monthly)) {
-        const char *figure = fc_row_join(builder, message(builder, "field.monthly"), ": ", text);
-        fc_row_add_card(builder, fc_row_join(builder, figure, " · ", note), 0);
+        const char *figure =
+            fc_row_join(builder, message(builder, "field.monthly"), ": ", item.text);
+        fc_row_add_card(builder, fc_row_join(builder, figure, " · ", item.note), 0);
     }
-    if (description->plans.count > 1)
-        note = fc_row_join(builder,
-                           join_unless_equal(builder, monthly.plan->name,
-                                             places_text(builder, monthly.plan->places)),
-                           " · ", note);
-    fc_row_add(builder, (struct fc_row_item){.text = text, .note = note});
+    if (builder->description->plans.count > 1)
+        item.note = fc_row_join(builder,
+                                join_unless_equal(builder, monthly.plan->name,
+                                                  places_text(builder, monthly.plan->places)),
+                                " · ", item.note);
+    fc_row_add(builder, item);
 }

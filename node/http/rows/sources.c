@@ -1,6 +1,10 @@
 #include "node/http/rows/sources.h"
 
 #include "node/control/render/show.h"
+#include "store/search/parse/machine_ranges.h"
+#include "store/util/append.h"
+#include "store/util/text.h"
+#include "store/util/url.h"
 
 const struct fc_row_reader *fc_request_reader(struct fc_http_call *call,
                                               struct fc_request_reader *out)
@@ -28,9 +32,40 @@ static bool has_card_rows(const struct fc_query_hit *hit)
     return false;
 }
 
-enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query_hit *hit,
-                             const struct fc_row_reader *reader, struct fc_hit_rows *out)
+static void write_group(const struct fc_query *query, const struct fc_query_hit *hit,
+                        struct fc_hit_rows *out)
 {
+    const struct fc_document *document = &out->document;
+    const char *service =
+        document->about.variant_of ? document->about.variant_of : document->subject;
+    const char *provider = document->provider ? document->provider : document->provider_name;
+    const bool by_service = fc_query_collapse(query) == FC_COLLAPSE_SERVICE;
+    const char *value = by_service ? service : provider;
+    char id[(2 * sizeof hit->participant.b) + 1];
+    fc_hex(hit->participant.b, sizeof hit->participant.b, id);
+    fc_buf_format(&out->group, "participant=%s", id);
+    if (!value)
+        return;
+    fc_buf_text(&out->group, by_service ? "&variant-of=" : "&provider=");
+    fc_percent_encode(fc_span_str(value), &out->group);
+}
+
+static void add_distance(const struct fc_query_hit *hit, struct fc_hit_rows *out)
+{
+    struct fc_row_item *site = &out->rows.cells[FC_MACHINE_SITE];
+    const struct fc_span places = fc_span_str(site->note ? site->note : "");
+    (void)snprintf(out->site_note, sizeof out->site_note, "%.*s%s%u\u00a0km",
+                   (int)fc_utf8_fit(places, sizeof out->site_note - 32), places.data,
+                   places.len > 0 ? " · " : "", hit->distance_km);
+    site->note = out->site_note;
+}
+
+enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query *query,
+                             const struct fc_query_hit *hit, const struct fc_row_reader *reader,
+                             struct fc_hit_rows *out)
+{
+    struct fc_row_reader searcher = *reader;
+    searcher.asks_about_law = fc_query_is_about_law(query);
     /* `hit->view` is 0 for a public entry. A restricted offer is in a private view, which is a
      * separate replica with decrypted entries. `hit->view` is then that view's index plus 1. */
     struct fc_replica *replica = hit->view > 0 ? readable->views[hit->view - 1] : readable->replica;
@@ -46,13 +81,24 @@ enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc
         err = fc_document_index_cached(NULL, fc_buf_span(&out->content), &extras, &out->document,
                                        NULL, NULL);
     if (err == FC_OK)
-        err = fc_fact_rows_of_entry(&out->document.about, reader, true, &out->rows);
+        err = fc_fact_rows_of_entry(&out->document.about, &searcher, true, &out->rows);
+    if (err == FC_OK && hit->more > 0)
+        write_group(query, hit, out);
+    if (err == FC_OK && hit->has_distance)
+        add_distance(hit, out);
     /* If the document cannot be read, the hit is shown without rows. */
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
+bool fc_hit_rows_are_machine(const struct fc_hit_rows *rows)
+{
+    const struct fc_row_item *cells = rows->rows.cells;
+    return cells[FC_MACHINE_VCPU].text || cells[FC_MACHINE_RAM].text || cells[FC_MACHINE_GPU].text;
+}
+
 void fc_hit_rows_finish(struct fc_hit_rows *rows)
 {
+    fc_buf_finish(&rows->group);
     fc_fact_rows_finish(&rows->rows);
     fc_document_finish(&rows->document);
     fc_buf_finish(&rows->content);

@@ -29,15 +29,20 @@ struct fc_hit_rows {
     struct fc_buf content;
     /* What other entries add to the document: linked statements and attestations. */
     struct fc_offer_extras extras;
+    /* If the hit stands for a group: a query string with the filters that find the whole group. */
+    struct fc_buf group;
+    char site_note[256]; /* storage for the distance */
 };
 
 /* Builds the rows for a hit's card, which is its summary in the list of results. `readable` has the
  * replicas that were searched. There are no rows if the entry states none of the card's facts, or
  * if its document is gone. Fails only with FC_E_NOMEM; call fc_hit_rows_finish even then. */
 FC_MUST_USE enum fc_err fc_hit_rows_read(const struct fc_readable *readable,
+                                         const struct fc_query *query,
                                          const struct fc_query_hit *hit,
                                          const struct fc_row_reader *reader,
                                          struct fc_hit_rows *out);
+bool fc_hit_rows_are_machine(const struct fc_hit_rows *rows);
 void fc_hit_rows_finish(struct fc_hit_rows *rows);
 
 /* The rows for the certifications that a participant holds, such as ISO 27001, and the data that

@@ -10,6 +10,7 @@
 #include "node/http/v1/search_filters.h"
 #include "node/http/v1/search_form.h"
 #include "node/http/v1/v1.h"
+#include "store/search/parse/machine_ranges.h"
 
 /* -- what is asked ----------------------------------------------------------------------------- */
 
@@ -54,9 +55,9 @@ static bool read_facets(struct fc_http_call *call, struct fc_query *query)
     struct fc_span list;
     if (!fc_http_query(call, "facets", &list))
         return true;
-    if (!fc_search_facets(list, &query->facets)) {
+    if (!fc_search_facets(list, &query->facets, &query->attributes)) {
         fc_http_fail(call, 400, "QUERY",
-                     "\"facets\" accepts " FC_FACET_NAMES "separated by commas, or all.");
+                     "\"facets\" accepts " FC_FACET_NAMES "and attributes such as arch, separated by commas, or all.");
         return false;
     }
     return true;
@@ -82,6 +83,10 @@ static bool read_manner(struct fc_http_call *call, struct fc_query *query)
         !fc_http_query_bool(call, "together", &query->together)) {
         return false;
     }
+    if (fc_http_query(call, "collapse", &value) && !fc_collapse_find(value, &query->collapse)) {
+        fc_http_fail(call, 400, "QUERY", "\"collapse\" must be service, provider, auto or none.");
+        return false;
+    }
     query->hide_supporting = !supporting;
     if (exact)
         fc_query_demand(query);
@@ -101,6 +106,7 @@ static bool read_query(struct fc_http_call *call, struct fc_query *query,
                                         "exact",
                                         "without",
                                         "together",
+                                        "collapse",
                                         "supporting",
                                         "rows",
                                         "lang",
@@ -118,6 +124,7 @@ static bool read_query(struct fc_http_call *call, struct fc_query *query,
         !fc_http_query_uint(call, "facet_values", FC_QUERY_FACET_VALUES_MAX, &values)) {
         return false;
     }
+    fc_query_note_towns(query, note);
     query->limit = (uint32_t)limit;
     query->offset = (uint32_t)offset;
     query->facet_values = (uint32_t)values;
@@ -157,18 +164,20 @@ static void make_room(struct fc_json *json, uint32_t hit_count)
         out->len -= bytes;
 }
 
-static enum fc_err rows_json(struct fc_json *json, const struct fc_readable *readable,
+static enum fc_err rows_json(struct fc_json *json, const struct fc_readable *readable, const struct fc_query *query,
                              const struct fc_query_hit *hit, const struct fc_row_reader *reader)
 {
     struct fc_hit_rows rows;
-    enum fc_err err = fc_hit_rows_read(readable, hit, reader, &rows);
+    enum fc_err err = fc_hit_rows_read(readable, query, hit, reader, &rows);
     fc_fact_rows_json(json, &rows.rows);
+    if (rows.group.len > 0)
+        fc_json_span(json, "group", fc_buf_span(&rows.group));
     fc_hit_rows_finish(&rows);
     return err;
 }
 
 /* `reader`: whose words the hits' rows are in; NULL: they have none. */
-static void reply_result(struct fc_http_call *call, const struct fc_readable *readable,
+static void reply_result(struct fc_http_call *call, const struct fc_readable *readable, const struct fc_query *query,
                          const struct fc_query_result *result, const struct fc_query_fault *note,
                          const struct fc_hit_check *checks, const struct fc_row_reader *reader)
 {
@@ -184,13 +193,14 @@ static void reply_result(struct fc_http_call *call, const struct fc_readable *re
     for (uint32_t i = 0; i < result->hit_count; i++) {
         fc_search_hit_json(json, &result->hits[i], fc_http_root(call), &checks[i]);
         if (reader && err == FC_OK)
-            err = rows_json(json, readable, &result->hits[i], reader);
+            err = rows_json(json, readable, query, &result->hits[i], reader);
         fc_json_end(json);
     }
     fc_json_end(json);
     fc_json_object(json, "facets");
     for (uint32_t i = 0; i < result->facet_count; i++)
         facet_json(json, &result->facets[i]);
+    fc_search_attributes_json(json, result);
     fc_json_end(json);
     fc_show_span_json(json, "next", result->next);
     fc_search_also_json(json, result->also, result->also_count);
@@ -242,7 +252,7 @@ static void answer(struct fc_http_call *call, struct fc_query *query,
                                            standings))) {
         fc_http_fail_err(call, err, "status lists cannot be read");
     } else {
-        reply_result(call, &readable, result, note, standings,
+        reply_result(call, &readable, query, result, note, standings,
                      with_rows ? fc_request_reader(call, &reader) : NULL);
     }
     fc_query_result_destroy(result);

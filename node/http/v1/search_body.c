@@ -275,7 +275,7 @@ static void read_facets(struct reading *r, const struct fc_json_value *facets)
     for (size_t i = 0; i < fc_json_count(facets) && r->err == FC_OK; i++) {
         struct fc_span name = text_of(r, fc_json_at(facets, i), "A facet");
         if (r->err == FC_OK && (name.len == 0 || memchr(name.data, ',', name.len) ||
-                                !fc_search_facets(name, &r->out->query.facets))) {
+                                !fc_search_facets(name, &r->out->query.facets, &r->out->query.attributes))) {
             fail(r, FC_E_FORMAT, "\"facets\" accepts " FC_FACET_NAMES "or all.");
         }
     }
@@ -318,6 +318,10 @@ static void read_page(struct reading *r, const struct fc_json_value *body)
     if ((value = fc_json_get(body, "together"))) {
         query->together = bool_of(r, value, "\"together\"");
     }
+    if ((value = fc_json_get(body, "collapse")) &&
+        !fc_collapse_find(text_of(r, value, "\"collapse\""), &query->collapse)) {
+        fail(r, FC_E_FORMAT, "\"collapse\" must be service, provider, auto or none.");
+    }
     if ((value = fc_json_get(body, "supporting"))) {
         query->hide_supporting = !bool_of(r, value, "\"supporting\"");
     }
@@ -347,7 +351,7 @@ enum fc_err fc_search_body_read(struct fc_span bytes, struct fc_search_body *out
                                 char fault[FC_SEARCH_FAULT_BYTES])
 {
     static const char *const names[] = {"q",      "clauses", "chosen", "facets",   "facet_values",
-                                        "sort",   "limit",   "offset", "snippets", "together",
+                                        "sort",   "limit",   "offset", "snippets", "together", "collapse",
                                         "cursor", "supporting", NULL};
     struct reading r = {.out = out, .fault = fault};
     struct fc_error at;

@@ -142,39 +142,40 @@ static bool read_dates(struct reader *reader, enum fc_query_field field)
     return check_added(reader, err, name);
 }
 
-/* A highest amount, as a form sends it. "monthly_max=49,99 EUR" means "monthly=<=49.99EUR", and
+/* One end of a range, as a form sends it. "monthly_max=49,99 EUR" means "monthly=<=49.99EUR", and
  * applies in addition to any other such filter. */
-struct maximum {
+struct bound {
     const char *name;
     enum fc_query_field field;
     const char *default_unit, *advice;
+    bool is_lower; /* it is the lower end */
 };
 
-static bool read_maximum(struct reader *reader, const struct maximum *maximum)
+static bool read_bound(struct reader *reader, const struct bound *bound)
 {
     char text[80];
     struct fc_span given, known;
-    if (!fc_http_query(reader->call, maximum->name, &given) ||
+    if (!fc_http_query(reader->call, bound->name, &given) ||
         (given.len == 0 && reader->filters->from_form))
         return true;
 
-    const int len =
-        snprintf(text, sizeof text, "<=%.*s%s", (int)given.len, (const char *)given.data,
-                 memchr(given.data, '/', given.len) ? "" : maximum->default_unit);
+    const int len = snprintf(text, sizeof text, "%c=%.*s%s", bound->is_lower ? '>' : '<',
+                             (int)given.len, (const char *)given.data,
+                             memchr(given.data, '/', given.len) ? "" : bound->default_unit);
     char *comma = strchr(text, ',');
     /* Turn a decimal comma into a point. A comma before exactly three digits may separate
      * thousands, so it is left alone, unless the amount starts with "0,". */
-    if (comma && (strspn(comma + 1, "0123456789") != 3 || strncmp(text, "<=0,", 4) == 0))
+    if (comma && (strspn(comma + 1, "0123456789") != 3 || strncmp(text + 1, "=0,", 3) == 0))
         *comma = '.';
     if (len < 0 || (size_t)len >= sizeof text ||
-        !fc_query_value(maximum->field, fc_span_str(text), &known))
-        return refuse(reader, maximum->name, maximum->advice, given);
+        !fc_query_value(bound->field, fc_span_str(text), &known))
+        return refuse(reader, bound->name, bound->advice, given);
 
-    fc_search_query_string_add(reader->filters->address, maximum->name, given);
+    fc_search_query_string_add(reader->filters->address, bound->name, given);
     enum fc_err err = fc_query_clause(reader->query, false);
     if (err == FC_OK)
-        err = fc_query_term(reader->query, maximum->field, FC_QUERY_EQUAL, known);
-    return check_added(reader, err, maximum->name);
+        err = fc_query_term(reader->query, bound->field, FC_QUERY_EQUAL, known);
+    return check_added(reader, err, bound->name);
 }
 
 static bool read_range(struct reader *reader, enum fc_query_field field)
@@ -186,13 +187,50 @@ static bool read_range(struct reader *reader, enum fc_query_field field)
 static bool read_costs(struct reader *reader)
 {
     /* A price without a unit is per month, so that an hourly one does not pass. */
-    static const struct maximum price = {
+    static const struct bound price = {
         "price_max", FC_QUERY_PRICE, "/month",
         "an amount such as 10 EUR/month (or /hour, /year, /GB-month)"};
-    static const struct maximum monthly = {"monthly_max", FC_QUERY_MONTHLY, "",
-                                           "an amount such as 50 or 49.99 CHF"};
-    return read_maximum(reader, &price) && read_maximum(reader, &monthly) &&
+    static const struct bound monthly = {"monthly_max", FC_QUERY_MONTHLY, "",
+                                         "an amount such as 50 or 49.99 CHF"};
+    return read_bound(reader, &price) && read_bound(reader, &monthly) &&
            read_range(reader, FC_QUERY_MONTHLY) && read_range(reader, FC_QUERY_MIN_TERM);
+}
+
+/* Reads `near`. A form sends its radius apart, as near_km. */
+static bool read_near(struct reader *reader)
+{
+    char text[160];
+    struct fc_span town, radius, known;
+    if (!fc_http_query(reader->call, "near_km", &radius) || radius.len == 0)
+        return read_range(reader, FC_QUERY_NEAR);
+    if (!fc_http_query(reader->call, "near", &town) || town.len == 0)
+        return true;
+    const int len = snprintf(text, sizeof text, "%.*s+%.*skm", (int)town.len, town.data,
+                             (int)radius.len, radius.data);
+    if (len < 0 || (size_t)len >= sizeof text ||
+        !fc_query_value(FC_QUERY_NEAR, fc_span_str(text), &known))
+        return refuse(reader, "near_km", "a number of kilometres around the town in \"near\"",
+                      radius);
+    fc_search_query_string_add(reader->filters->address, "near", town);
+    fc_search_query_string_add(reader->filters->address, "near_km", radius);
+    enum fc_err err = fc_query_clause(reader->query, false);
+    if (err == FC_OK)
+        err = fc_query_term(reader->query, FC_QUERY_NEAR, FC_QUERY_EQUAL, known);
+    return check_added(reader, err, "near");
+}
+
+static bool read_machine(struct reader *reader)
+{
+    static const char *const names[] = {FC_ATTRIBUTE_TABLE(FC_SEARCH_BOUND_NAMES)};
+    for (size_t i = 0; i < FC_ATTRIBUTES; i++) {
+        const enum fc_query_field field = fc_attribute_field((enum fc_attribute)i);
+        const char *advice = "a number, for a quantity such as ram";
+        if (!read_range(reader, field) ||
+            !read_bound(reader, &(struct bound){names[2 * i], field, "", advice, true}) ||
+            !read_bound(reader, &(struct bound){names[(2 * i) + 1], field, "", advice, false}))
+            return false;
+    }
+    return read_near(reader) && read_range(reader, FC_QUERY_VARIANT_OF);
 }
 
 bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *query,
@@ -213,7 +251,7 @@ bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *qu
     if (!read_values(&reader, "place_name", FC_QUERY_PLACE, false))
         return false;
 
-    return read_costs(&reader) && read_range(&reader, FC_QUERY_BBOX) &&
+    return read_costs(&reader) && read_machine(&reader) && read_range(&reader, FC_QUERY_BBOX) &&
            read_dates(&reader, FC_QUERY_MODIFIED) && read_dates(&reader, FC_QUERY_ISSUED) &&
            read_dates(&reader, FC_QUERY_TIME);
 }

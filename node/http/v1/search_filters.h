@@ -9,11 +9,16 @@
 /* A date field has three parameters, such as modified, modified_from and modified_to. */
 #define FC_SEARCH_DATE_NAMES(id, name, ...) name, (name "_from"), (name "_to"),
 
+/* Forms send the ends of a quantity's range, as in vcpu_min=8. */
+#define FC_SEARCH_BOUND_NAMES(id, name, ...) (name "_min"), (name "_max"),
+
 /* The names of all filter parameters, for an array initialiser. It ends with a comma. */
 #define FC_SEARCH_FILTER_NAMES                                                                     \
     FC_FACET_TABLE(FC_FACET_NAME)                                                                  \
     FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES)                                                     \
-    FC_FILTER_COST_TABLE(FC_FACET_NAME) "bbox", "licence", "place_name", "price_max", "monthly_max",
+    FC_FILTER_COST_TABLE(FC_FACET_NAME)                                                            \
+    FC_FILTER_MACHINE_TABLE(FC_FACET_NAME) FC_ATTRIBUTE_TABLE(FC_SEARCH_BOUND_NAMES) "near_km",    \
+        "bbox", "licence", "place_name", "price_max", "monthly_max",
 
 /* The options and results of fc_search_filters_read. */
 struct fc_search_filters {

@@ -12,19 +12,39 @@ static unsigned find_facet(struct fc_span name)
     return i;
 }
 
-bool fc_search_facets(struct fc_span list, uint32_t *facets)
+bool fc_search_facets(struct fc_span list, uint32_t *facets, uint32_t *attributes)
 {
     if (fc_span_eq(list, fc_span_str("all"))) {
         *facets = FC_FACETS_ALL;
+        *attributes = FC_ATTRIBUTES_ALL;
         return true;
     }
     while (list.len > 0) {
-        unsigned facet = find_facet(fc_span_take(&list, ','));
-        if (facet == FC_FACETS)
+        const struct fc_span name = fc_span_take(&list, ',');
+        if (find_facet(name) < FC_FACETS)
+            *facets |= 1U << find_facet(name);
+        else if (fc_attribute_named(name) < FC_ATTRIBUTES)
+            *attributes |= 1U << fc_attribute_named(name);
+        else
             return false;
-        *facets |= 1u << facet;
     }
     return true;
+}
+
+void fc_search_attributes_json(struct fc_json *json, const struct fc_query_result *result)
+{
+    for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
+        const struct fc_attribute_counts *counts = &result->attributes[i];
+        if (counts->value_count == 0)
+            continue;
+        fc_json_object(json, fc_attributes[i].name);
+        fc_json_array(json, "values");
+        for (uint32_t k = 0; k < counts->value_count; k++)
+            fc_search_value_json(json, &counts->values[k]);
+        fc_json_end(json);
+        fc_json_uint(json, "others", counts->others);
+        fc_json_end(json);
+    }
 }
 
 void fc_search_note_json(struct fc_json *json, const struct fc_query_fault *note)

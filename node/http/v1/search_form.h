@@ -9,7 +9,10 @@
 
 /* "kind,country", or "all", as bits of 1 << enum fc_facet added to `facets`; false: one is unknown.
  */
-bool fc_search_facets(struct fc_span list, uint32_t *facets);
+bool fc_search_facets(struct fc_span list, uint32_t *facets, uint32_t *attributes);
+
+/* Adds the counts of the attributes that have any to the open object "facets". */
+void fc_search_attributes_json(struct fc_json *json, const struct fc_query_result *result);
 /* Opens an object with one hit's members, which the caller may add to and must close. `root`: the
  * server's, below which its entry and its page are; NULL: there is no server, and neither has
  * addresses. */

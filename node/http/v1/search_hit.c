@@ -179,6 +179,18 @@ static void write_provider_and_facts(struct fc_json *json, const struct fc_query
     fc_json_end(json);
 }
 
+/* `hit->machine` is an object, whose members become the hit's. */
+static void put_machine(struct fc_json *json, const struct fc_query_hit *hit)
+{
+    struct fc_buf *out = hit->machine.len > strlen("{}") ? fc_json_members(json) : NULL;
+    if (out)
+        fc_buf_append(put_raw(out, ","), hit->machine.data + 1, hit->machine.len - strlen("{}"));
+    if (hit->has_distance)
+        fc_json_uint(json, "distance_km", hit->distance_km);
+    if (hit->more > 0)
+        fc_json_uint(json, "more", hit->more);
+}
+
 /* Duplicates that other participants offer. */
 static void write_duplicates(struct fc_json *json, const struct fc_query_hit *hit)
 {
@@ -217,6 +229,7 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     put_validity_and_card(out, hit, check);
     if (hit->monthly.len > 0)
         fc_json_made(json, "monthly", hit->monthly);
+    put_machine(json, hit);
     if (hit->attestations.len > 0)
         fc_attestations_packed_json(json, hit->attestations, check->now_ms);
     fc_warnings_json(json, check->warnings);

@@ -1,4 +1,4 @@
-/* A small SVG map of the area that a dataset covers. It shows the dataset's bounding boxes or, if there are none,
+/* A small SVG map of the area that an offer covers. It shows its bounding boxes and sites or, if there are none,
  * its countries. s() creates an SVG element, as h() creates an HTML element. */
 import { h, s } from "./dom.js";
 import { base, t } from "./i18n.js";
@@ -134,7 +134,9 @@ function draw(land, areas, countries) {
  * @param {string} words the same area as text
  * @returns {Content}
  */
-export function areaMap({ bbox, areas = bbox ? [bbox] : [], places = [] }, words) {
+export function areaMap({ bbox, areas: stated = bbox ? [bbox] : [], places = [], sites = [] }, words) {
+  const points = sites.flatMap(({ longitude: x, latitude: y }) => (x === undefined || y === undefined ? [] : [[x, y, x, y]]));
+  const areas = [...stated, ...points];
   const codes = areas.length > 0 ? [] : places.map((it) => it.labels?.[0].text ?? "");
   /* Draw countries only if every place is a country code. In a list such as "DE, Berlin", the country only says
    * where the region is. */

@@ -1,9 +1,9 @@
 /* The facts on a search result's card. */
 import { h } from "./dom.js";
 import { isLink, licenseWord } from "./facts_text.js";
-import { known, t } from "./i18n.js";
+import { known, number, t } from "./i18n.js";
 import { cardCertificate } from "./rows.js";
-/** @import { Content, Hit } from "../types.js" */
+/** @import { Content, Hit, Row } from "../types.js" */
 
 const NAME_LENGTH_MAX = 40;
 
@@ -21,17 +21,25 @@ const firstNames = (names, n) => {
     : named;
 };
 
+/** @type {(row: Row) => boolean} */
+const isCost = ({ name }) => name === "price" || name === "monthly";
+
+/** @type {(hit: Hit) => Content} */
+export const cardCost = ({ rows = [] }) =>
+  rows.filter(isCost).flatMap((row) => row.card ?? []).map((text) => h("p", { class: "cost" }, text));
+
 /**
  * Returns two lists: the hit's certificates, and its other facts (formats, rows, licences and access rights). A row
- * is one labelled fact, such as the price. The node puts a row's short texts for the card in `card`, and its
+ * is one labelled fact, such as the site. The node puts a row's short texts for the card in `card`, and its
  * certificates in `card_items`.
  * @param {Hit} hit
  * @returns {Content}
  */
-export function cardFacts({ rows = [], facts = {}, formats = [], licenses = [] }) {
+export function cardFacts({ rows = [], facts = {}, formats = [], licenses = [], distance_km: km }) {
   const access = facts.access_rights;
   const words = [
-    ...rows.flatMap((row) => row.card ?? []),
+    ...rows.filter((row) => !isCost(row)).flatMap((row) => row.card ?? []),
+    km !== undefined && t("hit.distance", { distance: `${number(km)} km` }),
     ...firstNames(licenses.map(licenseWord), 2),
     access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`),
   ].filter(Boolean);

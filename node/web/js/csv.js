@@ -8,8 +8,14 @@ import { number } from "./i18n.js";
  */
 const escapeFormula = (text) => (/^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text);
 
-/** @type {(value: unknown) => string} */
-const quoteCell = (value) => `"${escapeFormula(String(value ?? "")).replaceAll('"', '""')}"`;
+/**
+ * Only text is quoted, so that a spreadsheet can calculate with numbers.
+ * @type {(value: unknown, decimalMark: string) => string}
+ */
+const cellText = (value, decimalMark) =>
+  typeof value === "number"
+    ? String(value).replace(".", decimalMark)
+    : `"${escapeFormula(String(value ?? "")).replaceAll('"', '""')}"`;
 
 /**
  * Returns the lines as CSV, after a byte order mark that identifies it as UTF-8. In locales with a decimal comma,
@@ -18,8 +24,9 @@ const quoteCell = (value) => `"${escapeFormula(String(value ?? "")).replaceAll('
  * @returns {string}
  */
 export function csvOf(lines) {
-  const separator = number(1.5).includes(",") ? ";" : ",";
-  return `\ufeff${lines.map((cells) => `${cells.map(quoteCell).join(separator)}\r\n`).join("")}`;
+  const [separator, decimalMark] = number(1.5).includes(",") ? [";", ","] : [",", "."];
+  const lineOf = (/** @type {unknown[]} */ cells) => cells.map((it) => cellText(it, decimalMark)).join(separator);
+  return `\ufeff${lines.map((cells) => `${lineOf(cells)}\r\n`).join("")}`;
 }
 
 /** @type {(text: string, name: string) => void} */

@@ -17,7 +17,8 @@ export const offers = ["service", "dataset", "data service", "resource"];
  * The covered area as text, for those who cannot see its map.
  * @type {(rows?: Row[]) => string}
  */
-export const areaWords = (rows) => rowText(rowNamed(rows, "coverage")) || (rowNamed(rows, "bbox")?.items[0].text ?? "");
+export const areaWords = (rows) =>
+  rowText(rowNamed(rows, "coverage")) || (rowNamed(rows, "bbox")?.items[0].text ?? rowText(rowNamed(rows, "locations")));
 
 /* -- how to get it ------------------------------------------------------------------------------- */
 

@@ -1,9 +1,12 @@
 /* What is asked of /v1/search, and how an address says it. */
 import { get, WITH_ROWS } from "./api.js";
-import { facets as names } from "./facets.js";
+import { attributes, facets } from "./facets.js";
 import { rangeNames } from "./search_ranges.js";
+import { sizeSorts } from "./search_size.js";
 
-export const sorts = ["best", "modified", "newest", "oldest", "name", "monthly", "price"];
+const names = [...facets, ...attributes.filter((it) => !it.isQuantity).map((it) => it.name)];
+
+export const sorts = ["best", "modified", "newest", "oldest", "name", "monthly", "price", "-name", "-monthly", ...sizeSorts];
 const PAGE = 20, FIRST = 100; /* hits; of the first screen, to choose from */
 
 /* The form of the server-rendered page also sends its empty fields. */
@@ -55,13 +58,13 @@ function asTyped(text) {
 /**
  * Runs a search, with facet counts on its first page.
  * @param {any} asked
- * @param {{cursor?: string, limit?: number, signal?: AbortSignal}} [options]
+ * @param {{cursor?: string | null, limit?: number, signal?: AbortSignal, collapse?: string}} [options]
  */
-export function ask(asked, { cursor, limit = isEmpty(asked) && !asked.sort ? FIRST : PAGE, signal } = {}) {
+export function ask(asked, { cursor, limit = isEmpty(asked) && !asked.sort ? FIRST : PAGE, signal, collapse = "auto" } = {}) {
   const query = fields({ ...asked, text: asTyped(fitting(asked.text)) });
   if (isEmpty(asked) && !asked.sort) query.push(["sort", "newest"]);
-  query.push(["limit", String(limit)], ["together", "true"], ["supporting", "false"], WITH_ROWS);
+  query.push(["limit", String(limit)], ["together", "true"], ["supporting", "false"], ["collapse", collapse], WITH_ROWS);
   if (cursor) query.push(["cursor", cursor]);
-  else query.push(["facets", names.join(",")]);
+  else query.push(["facets", "all"]);
   return get("/v1/search", { query, signal });
 }

@@ -2,7 +2,7 @@
 import { h, icon, replace } from "./dom.js";
 import { t } from "./i18n.js";
 import { ask } from "./search_ask.js";
-import { valueName } from "./search_facets.js";
+import { titleOf, valueName } from "./search_facets.js";
 import { rangeChip, rangeNames } from "./search_ranges.js";
 /**
  * A query: the text in the search box, and the chosen values of each filter.
@@ -20,7 +20,7 @@ function filtersOf({ text, chosen }) {
   const ticked = [...chosen].map(([facet, values]) => ({
     name: rangeNames.includes(facet)
       ? rangeChip(facet, values[0]).join(": ")
-      : `${t(`facet.name.${facet}`)}: ${values.map((it) => valueName(facet, it, undefined)).join(", ")}`,
+      : `${titleOf(facet)}: ${values.map((it) => valueName(facet, it, undefined)).join(", ")}`,
     without: { chosen: new Map([...chosen].filter(([other]) => other !== facet)) },
   }));
   /* Matches field:value, -field:value and field:"some words", but not sort:... or a URL. */

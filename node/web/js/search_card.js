@@ -1,11 +1,12 @@
 /* One hit. */
 import { entryLink } from "./api.js";
-import { cardFacts } from "./card_facts.js";
+import { cardCost, cardFacts } from "./card_facts.js";
 import { compareButton } from "./comparing.js";
 import { h } from "./dom.js";
 import { day } from "./facts_text.js";
 import { offers, providerCountry } from "./offer_facts.js";
 import { country, t } from "./i18n.js";
+import { moreButton } from "./machine_table.js";
 import { offeredBy } from "./same_party.js";
 import { reasons } from "./search_reasons.js";
 import { calledBy, kindBadge, restrictedBadge, stateBadges } from "./states.js";
@@ -30,7 +31,7 @@ const goesOn = (text) => new TextEncoder().encode(text).length > 200 && !/\p{P}$
 const alsoFrom = ({ others = [] }) => others.length > 0 && h("p", { class: "small muted others" }, t("hit.others"), ": ",
   others.flatMap((it, i) => [i > 0 && ", ", h("a", { href: entryLink(it.participant, it.key_hash) }, h("bdi", {}, it.participant_name ?? it.key))]));
 
-export function card(hit, names) {
+export function card(hit, names, narrow) {
   const called = hit.name?.text || calledBy(hit.kind, offeredBy(hit), hit.key), name = hit.name?.text ? marked(called, hit.name.marks) : [called];
   const via = names.get(hit.participant)?.name, provider = offeredBy(hit);
   const origin = [provider, providerCountry(hit) && country(hit.country), via && via !== provider && t("hit.via", { name: via })].filter(Boolean);
@@ -38,9 +39,10 @@ export function card(hit, names) {
     h("div", { class: "row" }, kindBadge(hit.kind), restrictedBadge(hit), stateBadges(hit.warnings), verdictBadge(hit.conforms), offers.includes(hit.kind) && compareButton(hit, called)),
     h("h2", {}, h("a", { href: entryLink(hit.participant, hit.key_hash) }, h("bdi", { lang: hit.name?.language }, name))),
     !hit.name?.text && called !== hit.key && h("p", { class: "hash muted key-line" }, hit.key),
+    cardCost(hit),
     hit.snippet?.text && hit.snippet.text !== called && h("p", { class: "snippet", lang: hit.snippet.language }, marked(hit.snippet.text, hit.snippet.marks), goesOn(hit.snippet.text) ? "…" : ""),
     cardFacts(hit),
     h("p", { class: "origin" }, h("span", {}, origin.join(" · ")),
       hit.modified && h("time", { datetime: hit.modified }, t("card.modified", { date: day(hit.modified) }))),
-    reasons(hit), alsoFrom(hit));
+    moreButton(hit, narrow), reasons(hit), alsoFrom(hit));
 }

@@ -1,16 +1,16 @@
 /* Facets: each a list of values to tick, the most frequent first. */
 import { h, icon } from "./dom.js";
+import { attributes, filterGroups } from "./facets.js";
 import { licenseWord } from "./facts_text.js";
 import { country, known, number, t, tongue } from "./i18n.js";
 import { clearName } from "./same_party.js";
 import { dateForm, placeForm, priceForm, priceNames, rangeChip, rangeNames } from "./search_ranges.js";
+import { sizeForm, sizeNames } from "./search_size.js";
 
 const SHOWN = 5;
-/* The order on the page. A facet that is not named here comes last. */
-const ORDER = ["kind", "restricted", "attested", "provider-attested", "category", "certified", "hosting-only", "jurisdiction-only", "theme", "format", "open", "license", "place", "date", "language", "access", "hvd", "legislation", "price", "exit", "lifecycle", "country", "conforms"];
 /* Another facet answers the same question more strictly, so these appear only if a link has chosen them. */
 const SUPERSEDED = ["label", "hosting", "jurisdiction"];
-const expanded = new Set(["kind", "attested", "provider-attested", "theme", "format"]); /* groups that are open; the reader opens the others */
+const expanded = new Set(["kind", "size", "attested", "provider-attested", "theme", "format"]); /* groups that are open; the reader opens the others */
 const open = new Set(); /* lists that show all their values */
 
 const inWords = (prefix) => (value) => {
@@ -47,7 +47,7 @@ function placeWord(place) {
 const orOther = (prefix) => (value) => value === "other" ? t("kind.other") : inWords(prefix)(value);
 
 const sayers = {
-  open: inWords("open"), price: inWords("price"), access: orOther("access"), hvd: orOther("hvd"), category: orOther("category"), exit: inWords("exit"), lifecycle: inWords("state"),
+  "dedicated-cpu": inWords("answer"), open: inWords("open"), price: inWords("price"), access: orOther("access"), hvd: orOther("hvd"), category: orOther("category"), exit: inWords("exit"), lifecycle: inWords("state"),
   restricted: (value) => t(value === "yes" ? "access.RESTRICTED" : "access.PUBLIC"),
   country: country, kind: inWords("kind"), state: inWords("state"), conforms: inWords("verdict"),
   language: (value) => /^[a-z]{2,3}(-|$)/i.test(value) ? tongue(value) : undefined,
@@ -62,7 +62,8 @@ const namers = {
   theme: ({ value, name = value, iri }) => dataTheme(value) ?? themeWord(name, iri) ?? (iri || /^(?:c_[0-9a-f]+|\d+)$/.test(name) ? undefined : name),
 };
 
-const titleOf = (facet) => t(`facet.name.${facet}`);
+const attributeNamed = (facet) => attributes.find((it) => it.name === facet);
+export const titleOf = (facet) => t(attributeNamed(facet) ? `field.${facet}` : `facet.name.${facet}`);
 const nameIn = (facet, it) => facet in namers ? namers[facet](it) : sayers[facet]?.(it.value) || it.name || it.value;
 /* A value that the reader has asked for is shown even if it has no name. */
 export const valueName = (facet, value, name) => nameIn(facet, { value, name }) ?? name ?? value;
@@ -98,6 +99,7 @@ function group(facet, { values, others }, chosen, toggle) {
 /* A single value that all have narrows nothing down. An attestation is worth showing even so. */
 function parts(facet, { values }, total, chosen) {
   if (facet.endsWith("attested") && values.length > 0) return true;
+  if (attributeNamed(facet)?.isQuantity) return false;
   if (SUPERSEDED.includes(facet)) return chosen.has(facet);
   return chosen.has(facet) || values.length > 1 || (values.length === 1 && values[0].count < total);
 }
@@ -107,16 +109,28 @@ export function chips(chosen, facets, toggle) {
   return [...chosen].flatMap(([facet, values]) => values.map((value) => {
     const [title, name] = rangeNames.includes(facet) ? rangeChip(facet, value)
       : [titleOf(facet), valueName(facet, value, facets[facet]?.values.find((it) => it.value === value)?.name)];
-    return h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("facet.drop", { facet: title, value: name }), on: { click: () => toggle(facet, value, false) } }, /^(?:hosting|jurisdiction)|attested$/.test(facet) ? `${title}: ${name}` : name, icon("cross")));
+    return h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("facet.drop", { facet: title, value: name }), on: { click: () => toggle(facet, value, false) } }, /^(?:hosting|jurisdiction|dedicated)|attested$/.test(facet) ? `${title}: ${name}` : name, icon("cross")));
   }));
 }
 
 /* The forms of the filters that are typed; `apply` gets their parameters. */
-export const typedFilters = (apply) => ({ place: placeForm(apply), price: priceForm(apply), date: dateForm(apply) });
+export const typedFilters = (apply) => ({ place: placeForm(apply), price: priceForm(apply), date: dateForm(apply), size: sizeForm(apply) });
 
-const rankOf = (facet) => (ORDER.indexOf(facet) + 1) || ORDER.length + 1;
+const order = [...filterGroups.keys()].flatMap((name) => name === "size" ? [name, ...attributes.map((it) => it.name)] : name);
+const rankOf = (facet) => (order.indexOf(facet) + 1) || order.length + 1;
+
+/* Filters for services, or for data, are left out if under a twentieth of the matches and none of the hits are such. */
+function appliesTo({ facets, total, hits }, facet) {
+  const scope = filterGroups.get(attributeNamed(facet) ? "size" : facet) ?? "any";
+  const inScope = (kind) => (kind === "service") === (scope === "service");
+  const count = (facets.kind?.values ?? []).filter((it) => inScope(it.value)).reduce((sum, it) => sum + it.count, 0);
+  return scope === "any" || hits.some((hit) => inScope(hit.kind)) || (20 * count >= total && hits.length < total && !hasTickedKind(facets, total));
+}
+/* The counts by kind ignore a ticked kind, and so may be of more than the matches. */
+const hasTickedKind = (facets, total) => (facets.kind?.values ?? []).reduce((sum, it) => sum + it.count, 0) > total;
+
 /* The group that a URL parameter belongs to. */
-const groupOf = (name) => !rangeNames.includes(name) ? name : ["place_name", "bbox"].includes(name) ? "place" : priceNames.includes(name) ? "price" : "date";
+const groupOf = (name) => !rangeNames.includes(name) ? name : sizeNames.includes(name) ? "size" : ["place_name", "bbox"].includes(name) ? "place" : priceNames.includes(name) ? "price" : "date";
 const closed = new Set(); /* groups with a choice that the reader has closed all the same */
 
 function folding(facet, fieldset) {
@@ -124,22 +138,24 @@ function folding(facet, fieldset) {
   details.append(h("summary", { "data-id": `group-${facet}`, on: { click: () => {
     (details.open ? closed : expanded).add(facet);
     (details.open ? expanded : closed).delete(facet);
-  } } }, facet === "date" ? t("filter.date") : titleOf(facet)), fieldset);
+  } } }, ["date", "size"].includes(facet) ? t(`filter.${facet}`) : titleOf(facet)), fieldset);
   return details;
 }
 
 /* The element with the focus comes back after counts have changed. */
-export function facetList({ facets, total }, chosen, toggle, typed) {
+export function facetList(page, chosen, toggle, typed) {
+  const { facets, total } = page;
   const focus = document.activeElement?.dataset?.id, used = [...chosen.keys()].map(groupOf);
   const groups = new Map(Object.entries(facets).map(([name, counts]) => [name, parts(name, counts, total, chosen) && group(name, counts, chosen, toggle)]).filter(([, it]) => it));
   const add = (facet, title) => {
     if (!groups.has(facet)) groups.set(facet, h("fieldset", { "aria-label": title }));
-    groups.get(facet).append(typed[facet](chosen));
+    groups.get(facet).append(typed[facet](chosen, facets));
   };
   if (chosen.has("place_name") || (total > 1 && facets.place?.values.length > 0)) add("place", titleOf("place"));
   if (used.includes("price") || (total > 1 && facets.price?.values.some((it) => it.value === "paid"))) add("price", titleOf("price"));
   if (used.includes("date") || (total > 1 && facets.kind?.values.some((it) => it.value.startsWith("data")))) add("date", t("filter.date"));
+  if (used.includes("size") || (total > 1 && (attributes.some((it) => it.name in facets) || facets.hosting?.values.length > 0))) add("size", t("filter.size"));
   for (const facet of used) if (!closed.has(facet)) expanded.add(facet);
   if (focus) queueMicrotask(() => document.querySelector(`[data-id="${CSS.escape(focus)}"]`)?.focus());
-  return [...groups].sort(([a], [b]) => rankOf(a) - rankOf(b)).map(([facet, fieldset]) => folding(facet, fieldset));
+  return [...groups].filter(([facet]) => used.includes(facet) || appliesTo(page, facet)).sort(([a], [b]) => rankOf(a) - rankOf(b)).map(([facet, fieldset]) => folding(facet, fieldset));
 }

@@ -5,6 +5,7 @@
  * form with the current filters, unless the form has the focus, and returns it. */
 import { h } from "./dom.js";
 import { t } from "./i18n.js";
+import { sizeChip, sizeNames } from "./search_size.js";
 
 /** @typedef {Map<string, string[]>} Chosen  the values of each URL parameter */
 /** @typedef {(values: Record<string, string>) => void} Apply  an empty value removes its parameter */
@@ -25,6 +26,7 @@ export const rangeNames = [
   "place_name",
   "bbox",
   ...priceNames,
+  ...sizeNames,
   ...Object.keys(dateLabels).flatMap((name) => [name, `${name}_from`, `${name}_to`]),
 ];
 
@@ -35,6 +37,7 @@ export const rangeNames = [
  * @returns {[string, string]}
  */
 export function rangeChip(name, value) {
+  if (sizeNames.includes(name)) return sizeChip(name, value);
   if (name === "price_max") return [t("facet.name.price"), `≤ ${value}`];
   if (name === "monthly") return [t("field.monthly"), `${t("field.monthly")} ${value}`];
   if (name === "monthly_max") return [t("field.monthly"), `≤ ${t("price.per.month", { price: value })}`];

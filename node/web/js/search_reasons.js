@@ -2,6 +2,7 @@
 import { h } from "./dom.js";
 import { number, t } from "./i18n.js";
 import { valueName } from "./search_facets.js";
+import { sliceBytes } from "./search_told.js";
 /** @import { Content, Hit, SearchPage } from "../types.js" */
 
 /** @type {Record<string, string>} */
@@ -31,11 +32,18 @@ function explain({ typed, field, word, via }) {
   return [t(property ? `facet.name.${field}` : FIELDS[field]), ": ", ...(route || []), found && h("bdi", {}, found)];
 }
 
+/** @type {(excerpt: Hit["name"] | undefined) => string[]} */
+const markedWords = (excerpt) =>
+  (excerpt?.marks ?? []).map(({ at, length }) => sliceBytes(excerpt?.text ?? "", at, length).toLowerCase());
+
 /**
+ * Explains the matches that the card does not already highlight.
  * @param {Hit} hit
  * @returns {Content}
  */
-export function reasons({ matched = [] }) {
+export function reasons({ matched: all = [], name, snippet }) {
+  const highlighted = [...markedWords(name), ...markedWords(snippet)];
+  const matched = all.filter(({ via, word }) => via !== "word" || !highlighted.includes(word?.toLowerCase() ?? ""));
   return (
     matched.length > 0 &&
     h("p", { class: "small muted matched" },

@@ -7,7 +7,7 @@ import { known, primary, readerLanguages, rich, t } from "./i18n.js";
  * A part of `text`. The node counts `at` and `length` in bytes of UTF-8.
  * @type {(text: string, at?: number, length?: number) => string}
  */
-const sliceBytes = (text, at = 0, length = 0) => {
+export const sliceBytes = (text, at = 0, length = 0) => {
   const bytes = new TextEncoder().encode(text);
   const decoder = new TextDecoder();
   return decoder.decode(bytes.subarray(at, at + length));

@@ -2,6 +2,7 @@
 import { entryLink } from "./api.js";
 import { csvOf, saveCsv } from "./csv.js";
 import { h, icon, replace, rooted, save, say } from "./dom.js";
+import { attributes } from "./facets.js";
 import { country, t } from "./i18n.js";
 import { rowNamed, rowText } from "./rows.js";
 import { offeredBy } from "./same_party.js";
@@ -10,10 +11,13 @@ import { calledBy, statesText, told } from "./states.js";
 
 const HITS_MAX = 10000;
 
-/** @typedef {[title: string, show: (hit: Hit) => string | null | undefined]} Column */
+/** @typedef {[title: string, show: (hit: Hit) => string | number | null | undefined, unit?: string]} Column */
 
 /** @type {(name: string) => Column} */
 const rowColumn = (name) => [`field.${name}`, (it) => rowText(rowNamed(it.rows, name))];
+
+/** @type {(attribute: { name: string, unit: string }) => Column} */
+const attributeColumn = ({ name, unit }) => [`field.${name}`, (it) => it.attributes?.[name], unit];
 
 /**
  * The CSV columns: the message key of each title, and the function that gives its cell. calledBy() makes up a name
@@ -33,12 +37,18 @@ const columns = () => [
   ["provenance.key", (it) => it.key],
   ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],
   ...["jurisdiction", "category", "exit", "monthly"].map(rowColumn),
+  ["field.monthly", (it) => it.monthly?.amount, "#"],
+  ["property.priceCurrency", (it) => it.monthly?.currency],
+  ["machines.site", (it) => it.sites?.flatMap((site) => site.town ?? []).join(", ")],
+  ["filter.near", (it) => it.distance_km, "km"],
+  ...attributes.map(attributeColumn),
 ];
 
 /** @type {(hits: Hit[]) => string} */
 export function asTable(hits) {
   const all = columns();
-  return csvOf([all.map(([title]) => t(title)), ...hits.map((hit) => all.map(([, show]) => show(hit)))]);
+  const headings = all.map(([title, , unit]) => (unit ? `${t(title)} (${unit})` : t(title)));
+  return csvOf([headings, ...hits.map((hit) => all.map(([, show]) => show(hit)))]);
 }
 
 /**

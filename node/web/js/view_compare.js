@@ -146,6 +146,12 @@ function providerCell({ about, description, participant, member }) {
 const countryCell = ({ about }) =>
   about.country ? { content: located(about), text: country(about.country) } : undefined;
 
+/** @type {(offer: Offer) => Cell | undefined} */
+function descriptionCell({ description }) {
+  const { text, language } = textFor(description.descriptions, description.language);
+  return text ? { content: h("div", { class: "excerpt", lang: language }, text), text } : undefined;
+}
+
 /** @type {(row?: Row) => Cell | undefined} */
 const rowCell = (row) => row && { content: valueOf(row), text: [rowText(row), row.basis].filter(Boolean).join("\n") };
 
@@ -162,6 +168,7 @@ const linesOf = (offers) =>
       label: t(`field.${name}`),
       cells: offers.map(({ rows }) => rowCell(rowNamed(rows, name))),
     })),
+    { label: t("field.description"), cells: offers.map(descriptionCell) },
   ].filter(({ cells }) => cells.some(Boolean));
 
 /** @type {(offers: Offer[], lines: Line[]) => HTMLElement} */

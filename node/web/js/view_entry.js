@@ -4,9 +4,10 @@ import { areaMap } from "./area_map.js";
 import { passedFilters } from "./buyer_filters.js";
 import { h, icon, replace, save, say } from "./dom.js";
 import { documentView, read } from "./document_view.js";
-import { cardFacts } from "./card_facts.js";
+import { cardCost, cardFacts } from "./card_facts.js";
 import { compareButton } from "./comparing.js";
 import { day, providerLink, textFor } from "./facts_text.js";
+import { flavourTable } from "./flavour_table.js";
 import { fileList, mainAction } from "./file_list.js";
 import { ago, bytes as size, country, date, known, rich, t, time } from "./i18n.js";
 import { areaWords, located, offers, providerCountry, providerName, providerOf, ways } from "./offer_facts.js";
@@ -265,7 +266,7 @@ function othersSection(about, { hits, total }) {
   return hits.length > 0 && h("section", { class: "card stack", "aria-labelledby": "others" }, h("h2", { id: "others" }, t("offer.others", { name: providerName(about) })),
     h("ul", { class: "lines" }, hits.map((it) => {
       const name = it.name?.text || calledBy(it.kind, offeredBy(it), it.key);
-      return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), restrictedBadge(it), stateBadges(it.warnings), compareButton(it, name)), cardFacts(it));
+      return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), restrictedBadge(it), stateBadges(it.warnings), compareButton(it, name)), cardCost(it), cardFacts(it));
     })),
     total > hits.length + 1 && h("p", {}, h("a", { href: providerLink(about.provider ?? about.provider_name) }, t("offer.all_of_provider", { n: total }))));
 }
@@ -290,7 +291,7 @@ function blocks(meta, description, about, participant, signal) {
     const facts = factCard("said-facts", "entry.says", map, first.length > 0 && factList(first));
     return matchMedia("(min-width: 60rem)").matches ? [[text, files], [facts, way, who], details] : [[text, facts, files], [way, who], details];
   }
-  const facts = factCard("said-facts", "entry.says", first.length > 0 && keyFacts(first), more, description.bbox && map);
+  const facts = factCard("said-facts", "entry.says", first.length > 0 && keyFacts(first.filter(([name]) => name !== "flavours")), flavourTable(description), more, (description.bbox || description.sites?.some((it) => "latitude" in it)) && map);
   return offers.includes(about.kind) ? [[text, facts, files], [way, who], []] : [[text, who, way, facts, files], [], []];
 }
 

@@ -1,10 +1,11 @@
 /* Search: as you type, with facets, page after page. */
 import { arrows, h, icon, move, replace, say } from "./dom.js";
-import { number, t } from "./i18n.js";
+import { known, number, t } from "./i18n.js";
 import { participantNames } from "./api.js";
 import { attestationNotes } from "./attestation_notes.js";
 import { ask, fromAddress, isEmpty, sorts, toAddress, typedSort } from "./search_ask.js";
 import { chips, facetList, mainThemes, typedFilters, valueName } from "./search_facets.js";
+import { areMachines, machineRow, machineTable } from "./machine_table.js";
 import { offers } from "./offer_facts.js";
 import { feedLink } from "./feed_link.js";
 import { blockingFilters } from "./search_blocking.js";
@@ -20,6 +21,7 @@ const QUIET_MS = 600; /* without a new result until it is read out */
 const SETTLED_MS = 2500; /* after which the next letter is a step to come back from */
 const RETRY_MS = 5000; /* while the node makes its index, how often it is asked */
 const NEW_SHOWN = 6;
+const LINKS = "h2 a, tbody th > a"; /* to the hits */
 const remembered = new Map(); /* what was found, for the way back */
 
 function remember(address, page) {
@@ -45,6 +47,8 @@ function begin(hits) {
   return [...varied(there.filter(inviting)), ...varied(there.filter((it) => !inviting(it)))].slice(0, NEW_SHOWN);
 }
 
+const sortName = (name) => known(`sort.${name}`) ? t(`sort.${name}`) : `${t(`field.${name.replace(/^-/, "")}`)} ${name.startsWith("-") ? "↓" : "↑"}`;
+
 class Search {
   constructor({ place, signal, go }) {
     Object.assign(this, { place, signal, go, asked: fromAddress(location.search), page: undefined, typedAt: 0 });
@@ -60,6 +64,7 @@ class Search {
     this.feed = h("p", { class: "small feed" });
     this.chips = h("ul", { class: "chips", "aria-label": t("search.chosen") });
     this.names = new Map();
+    this.narrow = this.narrow.bind(this);
     this.forms = typedFilters((values) => this.filter(values));
     this.sort = h("select", { class: "field", id: "sort", on: { change: () => this.change({ sort: this.sort.value }) } });
     this.build();
@@ -68,13 +73,13 @@ class Search {
   build() {
     this.field.addEventListener("input", () => this.typed());
     this.field.addEventListener("keydown", (event) => {
-      const first = this.results.querySelector("h2 a");
+      const first = this.results.querySelector(LINKS);
       if (event.key === "ArrowDown" && first) {
         event.preventDefault();
         first.focus();
       }
     });
-    arrows(this.results, "h2 a", this.field);
+    arrows(this.results, LINKS, this.field);
     this.title = h("h1", {}, t("search.title"));
     this.lead = h("p", { class: "lead" }, t("search.lead"));
     const form = h("form", { role: "search", class: "searching", on: { submit: (event) => { event.preventDefault(); this.typed(true); } } },
@@ -86,8 +91,10 @@ class Search {
         h("details", { class: "narrow", open: matchMedia("(min-width: 60rem)").matches }, h("summary", {}, t("search.narrow")), this.facets),
         h("section", { "aria-label": t("search.results") },
           h("div", { class: "row above" }, this.count, h("label", { class: "row sorting", for: "sort" }, h("span", { class: "small muted" }, t("search.sort")), this.sort)),
-          this.note, this.also, this.chips, this.results, this.more, takeAlong((how) => ask(this.asked, how)), this.feed)));
+          this.note, this.also, this.chips, this.results, this.more, takeAlong((how) => ask(this.asked, { ...how, collapse: "none" })), this.feed)));
   }
+
+  get order() { return this.asked.sort || typedSort(this.asked.text) || (isEmpty(this.asked) ? "newest" : "best"); }
 
   get address() { return toAddress(this.asked); }
 
@@ -123,7 +130,14 @@ class Search {
       if (value) chosen.set(name, [value]);
       else chosen.delete(name);
     }
-    this.change({ chosen });
+    /* Who asks for a size wants the cheapest that is big enough. */
+    const bySize = Object.keys(values).some((name) => name.endsWith("_min") && values[name]);
+    this.change({ chosen, sort: this.asked.sort || (bySize && !typedSort(this.asked.text) ? "monthly" : "") });
+  }
+
+  /* To all the matches of one service or provider. */
+  narrow(group) {
+    this.filter(Object.fromEntries(new URLSearchParams(group)));
   }
 
   /* The address changed without this view: back, forward, a link. */
@@ -160,7 +174,7 @@ class Search {
   }
 
   async next(button) {
-    const { address, page } = this, before = this.results.children.length;
+    const { address, page } = this, list = this.results.querySelector("tbody") ?? this.results, before = list.children.length;
     button.disabled = true;
     try {
       const more = await ask(this.asked, { cursor: page.next, signal: this.running.signal });
@@ -168,9 +182,9 @@ class Search {
       const whole = { ...page, hits: [...page.hits, ...more.hits], next: more.next };
       remember(address, whole);
       this.page = whole;
-      this.results.append(...more.hits.map((hit) => card(hit, this.names)));
+      list.append(...more.hits.map((hit) => list === this.results ? card(hit, this.names, this.narrow) : machineRow(hit, this.narrow)));
       this.tail();
-      this.results.children[before]?.querySelector("h2 a")?.focus({ preventScroll: true });
+      list.children[before]?.querySelector(LINKS)?.focus({ preventScroll: true });
     } catch (problem) {
       if (problem.name === "AbortError") return;
       if (problem.code === "CURSOR") this.load(); /* the index was rebuilt meanwhile: from the first */
@@ -207,10 +221,9 @@ class Search {
     replace(this.facets, facetList(page, this.asked.chosen, (...change) => this.toggle(...change), this.forms),
       this.asked.chosen.size > 0 && h("button", { class: "button", type: "button", on: { click: () => this.change({ chosen: new Map() }) } }, t("search.clear")));
     replace(this.chips, chips(this.asked.chosen, page.facets, (...change) => this.toggle(...change)));
-    const sort = this.asked.sort || typedSort(this.asked.text) || (nothing ? "newest" : "best");
-    /* Only links ask for the order by listed price. */
-    const offered = sorts.filter((name) => name === "price" ? sort === name : name !== "best" || !nothing);
-    replace(this.sort, offered.map((name) => h("option", { value: name, selected: name === sort }, t(`sort.${name}`))));
+    /* Only links and the table's headings ask for the orders after the monthly cost. */
+    const offered = sorts.filter((name, i) => i > sorts.indexOf("monthly") ? this.order === name : name !== "best" || !nothing);
+    replace(this.sort, offered.map((name) => h("option", { value: name, selected: name === this.order }, sortName(name))));
     this.tail();
     if (again) this.tell(focus);
   }
@@ -226,14 +239,16 @@ class Search {
 
   /* Those that have some of the words stand behind a line that says so. */
   cards(page) {
-    if (this.first) return [h("li", { class: "between muted" }, t("search.new")), ...begin(page.hits).map((hit) => card(hit, this.names))];
-    const first = page.hits.findIndex((hit) => hit.partial), list = page.hits.map((hit) => card(hit, this.names));
+    if (this.first) return [h("li", { class: "between muted" }, t("search.new")), ...begin(page.hits).map((hit) => card(hit, this.names, this.narrow))];
+    if (areMachines(page.hits.slice(0, 20)) && !page.hits.some((hit) => hit.partial))
+      return h("li", {}, machineTable(page.hits, { sort: this.order, sortBy: (sort) => this.change({ sort }), narrow: this.narrow }));
+    const first = page.hits.findIndex((hit) => hit.partial), list = page.hits.map((hit) => card(hit, this.names, this.narrow));
     if (first > 0) list.splice(first, 0, h("li", { class: "between muted" }, t("search.partial")));
     return list;
   }
 
   tail() {
-    const { page } = this, left = page.total - page.hits.length;
+    const { page } = this, left = page.hits.reduce((n, hit) => n - 1 - (hit.more ?? 0), page.total);
     if (page.hits.length === 0 && !page.next) {
       replace(this.more, isEmpty(this.asked) ? empty("search", t("search.nothing_held"), h("p", {}, t("search.nothing_held_text")))
         : empty("search", t("search.none"), h("p", {}, t("search.none_text")),

@@ -25,6 +25,7 @@ function choiceLabel({ list }, { value, code, label, literal }) {
   if (list === "country") return areaName(value);
   if (list === "price-type" && value === "trial") return t("price.trial");
   if (list === "unit" || list === "tier-unit") return unitName(value);
+  if (list === "attribute") return label ? `${t(`field.${value}`)} (${label})` : t(`field.${value}`);
   const key = `${list}.${code}`;
   if (code && known(key)) return capitalised(t(key));
   return label ?? (literal ? value : localName(value));
@@ -182,8 +183,8 @@ export function controlsFor(field, value, label) {
         label,
         optionsOf(
           [
-            ["true", t("offers.yes")],
-            ["false", t("offers.no")],
+            ["true", t("answer.yes")],
+            ["false", t("answer.no")],
           ],
           value.text,
         ),

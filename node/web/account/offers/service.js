@@ -19,6 +19,7 @@ export const servicePrefixes = {
 /** Maps the message key of each section's title to the local names of its properties. */
 const sections = {
   "field.price": "offers",
+  "filter.size": "additionalProperty isVariantOf",
   "field.labels": "hasCertification",
   "offers.section.location": "hostedOn spatial areaServed",
   "offers.section.law": "publisher provider subContractors possiblePersonalDataTransfers legalDocuments",
@@ -35,6 +36,9 @@ export const SECTIONS = Object.keys(sections);
 const labels = {
   additionalType: "field.category",
   offers: "offers.plan",
+  additionalProperty: "offers.attribute",
+  propertyID: "field.name",
+  isVariantOf: "field.variant_of",
   hasCertification: "offers.certificate",
   hostedOn: "field.locations",
   "ServiceOffering.spatial": "offers.regions",

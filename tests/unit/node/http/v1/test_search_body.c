@@ -171,15 +171,15 @@ static void facets_are_listed(void **state)
 {
     uint32_t facets = 0;
     (void)state;
-    assert_true(fc_search_facets(fc_span_str("kind,state"), &facets));
+    assert_true(fc_search_facets(fc_span_str("kind,state"), &facets, &(uint32_t){0}));
     assert_int_equal(facets, 1u << FC_FACET_KIND | 1u << FC_FACET_STATE);
-    assert_true(fc_search_facets(fc_span_str("country"), &facets));
+    assert_true(fc_search_facets(fc_span_str("country"), &facets, &(uint32_t){0}));
     assert_int_equal(facets, 1u << FC_FACET_KIND | 1u << FC_FACET_STATE | 1u << FC_FACET_COUNTRY);
-    assert_true(fc_search_facets(fc_span_str("all"), &facets));
+    assert_true(fc_search_facets(fc_span_str("all"), &facets, &(uint32_t){0}));
     assert_int_equal(facets, FC_FACETS_ALL);
-    assert_false(fc_search_facets(fc_span_str("kind,colour"), &facets));
-    assert_false(fc_search_facets(fc_span_str("kind,,state"), &facets));
-    assert_false(fc_search_facets(fc_span_str("kin"), &facets));
+    assert_false(fc_search_facets(fc_span_str("kind,colour"), &facets, &(uint32_t){0}));
+    assert_false(fc_search_facets(fc_span_str("kind,,state"), &facets, &(uint32_t){0}));
+    assert_false(fc_search_facets(fc_span_str("kin"), &facets, &(uint32_t){0}));
 }
 
 int main(void)

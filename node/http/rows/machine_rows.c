@@ -1,0 +1,134 @@
+/* The rows of a service's attributes and flavours, and of the service that it is a size of. */
+#include "node/http/rows/charge_text.h"
+#include "store/util/append.h"
+
+static const char *value_text(struct fc_row_builder *builder, enum fc_attribute attribute,
+                              const struct fc_attribute_value *value)
+{
+    const char *symbol = fc_attribute_unit_symbol(attribute);
+    if (fc_attributes[attribute].type == FC_ATTRIBUTE_FLAG)
+        return fc_row_message(builder, "answer", value->code);
+    if (fc_attributes[attribute].type == FC_ATTRIBUTE_CODE)
+        return fc_row_copy_text(builder, fc_span_str(value->code));
+    const double amount = value->steps / fc_attribute_steps_per_unit(attribute);
+    return fc_row_join(builder, fc_row_money_text(builder, amount, NULL), " ",
+                       symbol[0] ? symbol : NULL);
+}
+
+static const char *labelled(struct fc_row_builder *builder, enum fc_attribute attribute,
+                            const struct fc_attribute_value *value)
+{
+    return fc_row_join(builder, fc_row_message(builder, "field", fc_attributes[attribute].name),
+                       ": ", value_text(builder, attribute, value));
+}
+
+void fc_row_attribute(struct fc_row_builder *builder, enum fc_attribute attribute)
+{
+    const struct fc_attribute_values *values = builder->description->attributes;
+    if (!values || !values->of[attribute].is_known)
+        return;
+    fc_row_add(builder, (struct fc_row_item){
+                            .text = value_text(builder, attribute, &values->of[attribute])});
+    fc_row_add_card(builder, labelled(builder, attribute, &values->of[attribute]), 0);
+}
+
+void fc_row_flavours(struct fc_row_builder *builder)
+{
+    const struct fc_description *description = builder->description;
+    for (uint32_t i = 0; i < description->flavour_count; i++) {
+        const struct fc_desc_flavour *flavour = &description->flavours[i];
+        const char *text = NULL;
+        for (unsigned k = 0; k < FC_ATTRIBUTES; k++)
+            if (flavour->values.of[k].is_known)
+                text = fc_row_join(builder, text, " · ",
+                                   labelled(builder, (enum fc_attribute)k, &flavour->values.of[k]));
+        if (text || flavour->name)
+            fc_row_add(builder, (struct fc_row_item){.text = text ? text : flavour->name,
+                                                     .note = text ? flavour->name : NULL});
+        if (i == 0 && text)
+            fc_row_add_card(builder, text, description->flavour_count - 1);
+    }
+}
+
+void fc_row_variant_of(struct fc_row_builder *builder)
+{
+    const struct fc_description *description = builder->description;
+    const char *key = description->variant_of;
+    const struct fc_desc_strings linked = description->assembled_from;
+    bool is_key = false;
+    for (uint32_t i = 0; key && i < linked.count; i++)
+        is_key |= strcmp(linked.items[i], key) == 0;
+    if (key)
+        fc_row_add(builder,
+                   (struct fc_row_item){.text = key,
+                                        .href = is_key && builder->feed
+                                                    ? fc_row_entry_path(builder, builder->feed, key)
+                                                    : NULL});
+}
+
+/* -- the table of machines --------------------------------------------------------------------- */
+
+/* Returns the offer's value, or the range of its flavours' values. NULL if it has none. */
+static const char *range_text(struct fc_row_builder *builder, enum fc_attribute attribute)
+{
+    const struct fc_description *description = builder->description;
+    const struct fc_attribute_value *least = NULL, *most = NULL;
+    if (description->attributes && description->attributes->of[attribute].is_known)
+        return value_text(builder, attribute, &description->attributes->of[attribute]);
+    for (uint32_t i = 0; i < description->flavour_count; i++) {
+        const struct fc_attribute_value *value = &description->flavours[i].values.of[attribute];
+        if (value->is_known && (!least || value->steps < least->steps))
+            least = value;
+        if (value->is_known && (!most || value->steps > most->steps))
+            most = value;
+    }
+    if (!least || !most)
+        return NULL;
+    return fc_row_join(builder,
+                       least->steps < most->steps ? value_text(builder, attribute, least) : NULL,
+                       " – ", value_text(builder, attribute, most));
+}
+
+/* Reads like "2 × h100", with the memory of each as its note. */
+static struct fc_row_item gpu_cell(struct fc_row_builder *builder)
+{
+    const struct fc_attribute_values *values = builder->description->attributes;
+    const bool has_none = values && values->of[FC_ATTRIBUTE_GPUS].is_known &&
+                          values->of[FC_ATTRIBUTE_GPUS].steps == 0;
+    const char *count = has_none ? NULL : range_text(builder, FC_ATTRIBUTE_GPUS);
+    const char *model = range_text(builder, FC_ATTRIBUTE_GPU),
+               *memory = range_text(builder, FC_ATTRIBUTE_GPU_MEMORY);
+    return (struct fc_row_item){.text = fc_row_join(builder, count, " × ", model ? model : memory),
+                                .note = model ? memory : NULL};
+}
+
+static struct fc_row_item site_cell(struct fc_row_builder *builder)
+{
+    enum { TOWNS_IN_CELL = 3 };
+    const struct fc_description *description = builder->description;
+    const char *towns = NULL, *places = NULL;
+    for (uint32_t i = 0; i < description->site_count && i < TOWNS_IN_CELL; i++)
+        if (description->sites[i].country)
+            towns = fc_row_join(builder, towns, ", ", description->sites[i].town);
+    if (towns && description->site_count > TOWNS_IN_CELL)
+        towns = fc_row_card_text(builder, towns, description->site_count - TOWNS_IN_CELL);
+    if (description->hosting.count > 0)
+        places = fc_row_card_text(builder, fc_row_format_places(builder, description->hosting), 0);
+    return (struct fc_row_item){.text = towns ? towns : places,
+                                .note = towns ? places : NULL,
+                                .warning =
+                                    places && description->hosting_incomplete
+                                        ? fc_word(builder->reader->words, "hosting.incomplete")
+                                        : NULL};
+}
+
+void fc_row_machine_cells(struct fc_row_builder *builder,
+                          struct fc_row_item cells[FC_MACHINE_COLUMNS])
+{
+    cells[FC_MACHINE_VCPU].text = range_text(builder, FC_ATTRIBUTE_VCPU);
+    cells[FC_MACHINE_RAM].text = range_text(builder, FC_ATTRIBUTE_RAM);
+    cells[FC_MACHINE_DISK].text = range_text(builder, FC_ATTRIBUTE_DISK);
+    cells[FC_MACHINE_GPU] = gpu_cell(builder);
+    cells[FC_MACHINE_SITE] = site_cell(builder);
+    cells[FC_MACHINE_MONTHLY] = fc_row_monthly_cell(builder);
+}
