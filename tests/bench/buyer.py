@@ -1,7 +1,9 @@
 """The offers and the searches of tests/bench/buyer.
 
 buyer.py offers COUNT: prints cloud offers that state every fact, one a line.
-buyer.py search HOST:PORT: times a buyer's searches, beside a request that searches nothing.
+buyer.py sizes COUNT: prints that many sizes of machines, after their 1,000 services. The first
+    service has a twentieth of them.
+buyer.py search HOST:PORT [sizes]: times a buyer's searches, beside a request that searches nothing.
 """
 import http.client
 import json
@@ -26,6 +28,38 @@ SEARCHES = [
     "monthly:<100EUR sort:monthly",
     "hosting-only:EU monthly:<100EUR min-term:<=1 sort:monthly",
 ]
+SIZE_SEARCHES = [
+    "vcpu:>=8 ram:>=32GB hosting-only:EU jurisdiction-only:EU attested:c5 sort:monthly",
+    "gpu-memory:>=80GB near:Leipzig+300km monthly:<2000EUR",
+    "monthly:<100EUR sort:monthly",
+]
+SERVICES = 1000
+TOWNS = {"DE": "Leipzig", "FR": "Paris", "NL": "Amsterdam", "PL": "Poznań", "US": "Ashburn"}
+
+
+def print_sizes(count, rng):
+    sites = [rng.sample(list(TOWNS), 2) for _ in range(SERVICES)]
+    services = [cloud.service(f"service-{number}", cloud.stored(*sites[number]),
+                              cloud.by(f"Provider {number % 200}", "DE", "DE"),
+                              cloud.certified({"name": "ISO 27001"}),
+                              kind="gx:VirtualMachineServiceOffering") for number in range(SERVICES)]
+    for service in services:
+        print(json.dumps(service))
+    for number in range(count):
+        owner = rng.randrange(1, SERVICES) if number % 20 else 0
+        cores, country = 2 ** rng.randrange(7), rng.choice(sites[owner])
+        values = {"vcpu": cores, "ram": cores * rng.choice([2, 4, 8]), "disk": 20 * cores}
+        if rng.randrange(10) == 0:
+            values.update({"gpus": 1, "gpu-memory": rng.choice([24, 48, 80])})
+        print(json.dumps({
+            "@context": {"@vocab": "https://schema.org/", "gx": "https://w3id.org/gaia-x/development#"},
+            "@id": f"https://cloud.example/size-{number}", "@type": "Service", "name": f"S{number}",
+            "isVariantOf": {"@id": f"https://cloud.example/service-{owner}"},
+            "gx:hostedOn": {"@type": "gx:Datacenter", "gx:location": {
+                "gx:countryCode": country, "addressLocality": TOWNS[country]}},
+            "additionalProperty": [{"propertyID": name, "value": value} for name, value in values.items()],
+            "offers": {"priceCurrency": "EUR", "priceSpecification": {
+                "price": round(cores * rng.uniform(0.005, 0.05), 4), "unitText": "hour"}}}))
 
 
 def prices(rng):
@@ -71,22 +105,25 @@ def median_ms(connection, path):
     return statistics.median(times), body
 
 
-def search(address):
+def search(address, queries):
     connection = http.client.HTTPConnection(address)
     print(f"{median_ms(connection, '/healthz')[0]:.2f} ms: a request that searches nothing")
-    for query in SEARCHES:
+    for query in queries:
         path = "/v1/search?limit=20&q=" + urllib.parse.quote(query)
         plain, body = median_ms(connection, path)
-        page, _ = median_ms(connection, path + "&rows=true&facets=all")
-        print(f"{plain:.2f} ms, and {page:.2f} ms with rows and all facets: {query} "
+        page, _ = median_ms(connection, path + "&rows=true&facets=all&collapse=auto")
+        print(f"{plain:.2f} ms, and {page:.2f} ms with grouping, rows and all facets: {query} "
               f"({json.loads(body)['total']} hits)")
 
 
 def main():
     if sys.argv[1] == "search":
-        search(sys.argv[2])
+        search(sys.argv[2], SIZE_SEARCHES if sys.argv[3:] else SEARCHES)
         return
     rng = random.Random(1)
+    if sys.argv[1] == "sizes":
+        print_sizes(int(sys.argv[2]), rng)
+        return
     for number in range(int(sys.argv[2])):
         print(json.dumps(offer(number, rng)))
 

@@ -13,6 +13,7 @@ import { copies, directions, entryAndProof, offers, proofFiles, signatures, stat
 import { contested, frozen, manyNodes } from "./feeds.mjs";
 import { likeness } from "./likeness.mjs";
 import { compared, heard, inForcedColours, onPaper } from "./otherwise.mjs";
+import { machines } from "./machines.mjs";
 import { purchasing } from "./purchasing.mjs";
 import { api, base, browser, checked, cutOff, entries, entry, fc, fedcat, linked, loaded, loire, ok, reader, scratch, sound, status, until } from "./reader.mjs";
 import { slowResponses } from "./slow_responses.mjs";
@@ -338,7 +339,7 @@ async function tongues() {
 
 try {
   const only = process.env.ONLY?.split(",");
-  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, reuse, smallScreens, frame, others, tongues, likeness, purchasing, attestations, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
+  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, reuse, smallScreens, frame, others, tongues, likeness, purchasing, attestations, machines, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
   console.log(`${checked()} checks of the page`);
 } catch (error) {
   for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("main").innerText()).slice(0, 500));
