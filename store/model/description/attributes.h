@@ -59,7 +59,11 @@ struct fc_attribute_definition {
     X(RENEWABLE, "renewable", "",                                                                  \
       "the share of renewable energy in percent, at its worst site: a range such as `>=80`",       \
       .number = 10, .unit = FC_UNIT_PERCENT, .owner = FC_OF_SITE,                                  \
-      .paths = "energyMix/renewableEnergy")
+      .paths = "energyMix/renewableEnergy")                                                        \
+    X(PUE, "pue", "",                                                                              \
+      "the power usage effectiveness of its worst site: a range such as `<=1.3`",                  \
+      .number = 11, .least = 1, .lower_is_better = true, .owner = FC_OF_SITE,                      \
+      .paths = "energyUsageEfficiency/powerUsageEffectiveness")
 /* clang-format on */
 
 enum fc_attribute {

@@ -15,12 +15,13 @@ centre() { # TOWN MEMBERS
     echo "{'type': 'gx:Datacenter', 'gx:location': {'gx:countryCode': 'DE', 'vcard:locality': '$1'}, $2}"
 }
 green() { echo "'gx:energyMix': {'gx:renewableEnergy': $1, ${2:-}}"; }
+pue() { echo "'gx:energyUsageEfficiency': {'gx:powerUsageEffectiveness': $1}"; }
 machine() { echo "shop.make('$1', 'gx:VirtualMachineServiceOffering', {'schema:name': '$1', $2})"; }
 put solo "$(machine single "'gx:instantiationReq': $(flavour 12 98304 MebiBYTE)"),
     $(machine several "'gx:instantiationReq': [$(flavour 64 2 GigaBYTE), $(flavour 2 300 GigaBYTE)],
         'schema:offers': {'schema:priceCurrency': 'EUR', 'schema:price': 3, 'schema:unitText': 'month'}"),
     $(machine strange "'gx:instantiationReq': $(flavour 1 999 KiloGM)"),
-    $(machine mixed "'gx:hostedOn': [$(centre Aachen "$(green 100)"), $(centre München "$(green 60)")]"),
+    $(machine mixed "'gx:hostedOn': [$(centre Aachen "$(green 100), $(pue 1.1)"), $(centre München "$(green 60), $(pue 1.4)")]"),
     $(machine silent "'gx:hostedOn': [$(centre Aachen "$(green 100)"), $(centre Bonn "")]"),
     $(machine planned "'gx:hostedOn': $(centre Riverton "$(green 100 "'gx:attainmentDate': '2040-01-01'"),
         'schema:geo': {'schema:latitude': 51.3, 'schema:longitude': 12.4}")")"
@@ -42,6 +43,8 @@ ram:>299=several
 ram:>1,5=
 renewable:stated=mixed
 renewable:>60=
+pue:1.4=mixed
+pue:<1.4=
 hosting:Leipzig=e16 e2
 hosting:Munich=mixed
 near:Leipzig=e16 e2 planned
