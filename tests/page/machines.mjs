@@ -8,7 +8,7 @@ const shows = (page, names) =>
 
 async function choosing(size) {
   const { page, open, close } = await reader({ size });
-  await open("/search?q=vcpu:stated+key:https://m.example/*");
+  await open("/search?q=arch:stated");
   await page.locator("table.machines").waitFor();
   const group = page.locator('details[data-facet="size"]');
   if (!await group.isVisible()) await page.locator(".narrow > summary").click();
@@ -45,7 +45,7 @@ async function choosing(size) {
 
 async function withoutScripts() {
   const { page, close } = await reader({ javaScriptEnabled: false });
-  await page.goto(`${base}/search?q=vcpu:stated`);
+  await page.goto(`${base}/search?q=arch:stated`);
   await page.locator(".plain-filters summary").click();
   await page.getByLabel("RAM (GB)").fill("32");
   await page.getByLabel("Near this town").fill("Leipzig");
@@ -60,7 +60,7 @@ async function withoutScripts() {
 
 export async function machines() {
   fc("fr", "import", "tests/e2e/machines.csv", "--base", "https://m.example/");
-  await until(async () => (await api("/v1/search?q=vcpu:stated+provider:cloud+hosting-only:EU")).total === 7, "the sizes do not arrive");
+  await until(async () => (await api("/v1/search?q=arch:stated+jurisdiction-only:EU")).total === 7, "the sizes do not arrive");
   for (const size of ["wide", "phone"]) await choosing(size);
   await withoutScripts();
 }
