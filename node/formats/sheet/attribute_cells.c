@@ -36,18 +36,26 @@ const char *fc_sheet_render_attribute(struct fc_sheet_model *model, enum fc_attr
     return "";
 }
 
-/* A comma before three digits may separate thousands, unless the attribute has no such numbers. */
-static const char *with_decimal_point(struct fc_sheet_model *model, enum fc_attribute attribute,
-                                      const char *text)
+/* Returns the text with a decimal point, or NULL after reporting that its number is ambiguous. */
+static const char *with_decimal_point(struct fc_sheet_reading *reading, enum fc_attribute attribute,
+                                      const struct fc_sheet_cell *cell, const char *text)
 {
     const struct fc_attribute_definition *definition = &fc_attributes[attribute];
-    const size_t at = strspn(text, "0123456789");
-    struct fc_buf copy = {0};
-    if (text[at] != ',' || (strspn(text + at + 1, "0123456789") == 3 && text[0] != '0' &&
-                            definition->unit != FC_UNIT_PERCENT && !definition->lower_is_better))
+    char values[2][FC_LOCAL_BYTES];
+    if (definition->type != FC_ATTRIBUTE_QUANTITY || cell->kind == FC_CELL_NUMBER)
         return text;
-    fc_buf_format(&copy, "%.*s.%s", (int)at, text, text + at + 1);
-    return fc_sheet_adopt_buf(model, &copy);
+    const unsigned valid = fc_sheet_parse_both_ways(&cell->column->meaning, "", text, values);
+    if (valid == 0)
+        return text;
+    bool has_comma = valid == FC_SECOND_CONVENTION;
+    if (valid == (FC_FIRST_CONVENTION | FC_SECOND_CONVENTION) &&
+        strcmp(values[0], values[1]) != 0) {
+        /* These attributes have no values in the thousands. */
+        if (definition->unit != FC_UNIT_PERCENT && !definition->lower_is_better)
+            return fc_sheet_parse_date_or_number(reading, cell, FC_COL_ATTRIBUTE, text);
+        has_comma = strchr(values[1], '.') != NULL;
+    }
+    return fc_sheet_copy_text(&reading->model, fc_span_str(values[has_comma]));
 }
 
 /* The heading's brackets give the unit. Anything else in them is a remark on the value. */
@@ -60,7 +68,9 @@ static const char *read_cell(struct fc_sheet_reading *reading, enum fc_attribute
     const bool is_unit = !note[0] || (fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY &&
                                       fc_attribute_read_amount(attribute, fc_span_str("1"),
                                                                fc_span_str(note), &unused));
-    const char *number = with_decimal_point(model, attribute, text);
+    const char *number = with_decimal_point(reading, attribute, cell, text);
+    if (!number)
+        return "";
     const char *format = fc_sheet_format_unit_of(reading, cell), *unit = format[0] ? format : note;
     struct fc_buf remarked = {0};
     if (is_unit && fc_attribute_read(attribute, fc_span_str(number), fc_span_str(unit)).is_known)

@@ -34,6 +34,8 @@ unsigned fc_sheet_parse_both_ways(const struct fc_heading *column, const char *l
             parsed = fc_local_parse_size(text, is_second, column->note, out[i]);
         else if (type == FC_VALUE_PRICE)
             parsed = fc_local_parse_price(text, is_second, out[i], currency);
+        else if (column->field == FC_COL_ATTRIBUTE)
+            parsed = fc_local_parse_leading_number(text, is_second, out[i]);
         if (parsed)
             valid |= is_second ? FC_SECOND_CONVENTION : FC_FIRST_CONVENTION;
     }
@@ -61,6 +63,8 @@ const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
 {
     const struct fc_heading bare = {.field = field};
     char values[2][FC_LOCAL_BYTES];
+    if (field == FC_COL_ATTRIBUTE)
+        return fc_local_canonical(item, out);
     const unsigned valid =
         fc_sheet_parse_both_ways(column ? &column->meaning : &bare, "", item, values);
     if (!valid)

@@ -32,6 +32,9 @@ bool fc_local_parse_size(const char *text, bool decimal_comma, const char *unit,
                          char out[FC_LOCAL_BYTES]);
 bool fc_local_is_size_unit(const char *text);
 
+/* Parses a number that begins the text, and writes the text with a plain decimal number instead. */
+bool fc_local_parse_leading_number(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTES]);
+
 /* Parses a price, and writes it as an xsd:decimal. `currency` gets the code of the currency in the
  * text, or "". "Free" is 0. */
 bool fc_local_parse_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTES],

@@ -176,6 +176,21 @@ bool fc_local_parse_size(const char *text, bool decimal_comma, const char *unit,
     return true;
 }
 
+bool fc_local_parse_leading_number(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTES])
+{
+    const char decimal = decimal_comma ? ',' : '.';
+    if (!fc_ascii_digit((uint8_t)text[0]) || strlen(text) >= FC_LOCAL_BYTES)
+        return false;
+    const char *at = read_integer(text, decimal, out);
+    const size_t len = strlen(out);
+    const size_t fraction = *at == decimal ? strspn(at + 1, "0123456789") : 0;
+    const char *rest = fraction > 0 ? at + 1 + fraction : at;
+    memcpy(out + len, at, strlen(at) + 1);
+    if (fraction > 0)
+        out[len] = '.';
+    return *rest != '.' && *rest != ',';
+}
+
 bool fc_local_parse_currency(struct fc_span text, char out[4])
 {
     static const char *const symbols[][2] = {

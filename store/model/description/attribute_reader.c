@@ -230,6 +230,16 @@ static bool may_have_attributes(const struct fc_describer *describer)
     return may_have;
 }
 
+/* A model such as "a100-80gb" names its memory. */
+static void read_gpu_model(const struct fc_description *about, struct finding *finding)
+{
+    const char *model = about->attributes ? about->attributes->of[FC_ATTRIBUTE_GPU].code : "";
+    const char *dash = strrchr(model, '-');
+    if (dash && fc_ascii_letter((uint8_t)model[0]) && fc_span_ends(fc_span_str(dash), "gb"))
+        add_value(finding, fc_attribute_read(FC_ATTRIBUTE_GPU_MEMORY, fc_span_str(dash + 1),
+                                             fc_span_str("")));
+}
+
 /* A single flavour is the offer's size. */
 void fc_describe_attributes(struct fc_describer *describer)
 {
@@ -239,6 +249,7 @@ void fc_describe_attributes(struct fc_describer *describer)
         fc_desc_objects_of(describer, describer->subject, FC_PROP_FLAVOUR);
     const struct fc_desc_node *flavour =
         flavours.count == 1 ? fc_desc_node_of(describer, flavours.items) : NULL;
+    uint32_t stated = describer->own_attributes;
     if (flavours.count > 1)
         read_flavours(describer, flavours);
     for (unsigned i = 0; i < FC_ATTRIBUTES; i++) {
@@ -252,6 +263,12 @@ void fc_describe_attributes(struct fc_describer *describer)
             read_node(describer, describer->subject, owner == FC_OF_OFFER, &finding);
         if (!finding.is_stated && owner == FC_OF_SITE)
             read_sites(describer, &finding);
+        set_value(describer, &finding);
+        stated |= (uint32_t)finding.is_stated << i;
+    }
+    if (!(stated >> FC_ATTRIBUTE_GPU_MEMORY & 1)) {
+        struct finding finding = {.attribute = FC_ATTRIBUTE_GPU_MEMORY};
+        read_gpu_model(describer->result, &finding);
         set_value(describer, &finding);
     }
 }

@@ -102,6 +102,15 @@ static bool read_days(struct fc_span text, double *days)
     return has_separator && take_number(&text, days) && text.len == 0 && *days <= DAYS_PER_WEEK;
 }
 
+/* Removes the kind of disk from the unit in "200 GB SSD". */
+static struct fc_span without_medium(struct fc_span text)
+{
+    static const char *const media[] = {"ssd", "nvme", "hdd", "nvme ssd", "nvme-ssd", NULL};
+    struct fc_span rest = text;
+    const struct fc_span unit = fc_span_take(&rest, ' ');
+    return fc_ascii_is_one_of(rest, media) ? unit : text;
+}
+
 bool fc_attribute_read_amount(enum fc_attribute attribute, struct fc_span text, struct fc_span unit,
                               double *out)
 {
@@ -114,6 +123,7 @@ bool fc_attribute_read_amount(enum fc_attribute attribute, struct fc_span text, 
         *out *= days;
         return true;
     }
+    text = attribute == FC_ATTRIBUTE_DISK ? without_medium(text) : text;
     unit = text.len > 0 ? text : unit;
     const double factor = unit.len > 0 ? factor_of(attribute, unit) : 1;
     *out *= factor;

@@ -11,6 +11,7 @@
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/zip_package.h"
 #include "node/http/offers/offers.h"
+#include "store/model/description/attributes.h"
 #include "store/util/crypto.h"
 
 /* A feed of one entry, and a log of what a sheet did to it. */
@@ -95,6 +96,8 @@ static void every_template_heading_names_its_field(void **state)
             char text[FC_HEADING_BYTES];
             struct fc_heading found;
             const char *tag = fc_sheet_fields[field].type == FC_VALUE_TEXT ? "pt-BR" : "";
+            if (field == FC_COL_ATTRIBUTE)
+                tag = fc_attributes[language % FC_ATTRIBUTES].name;
             if (!fc_heading_find(fc_heading_write(field, language, tag, text), &found) ||
                 found.field != field || found.synonym || strcmp(found.tag, tag) != 0)
                 fail_msg("%s", text);
