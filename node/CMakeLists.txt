@@ -23,7 +23,7 @@ file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)
 set(europe ${PROJECT_SOURCE_DIR}/sim/assets/europe.json)
 set(tables ${PROJECT_SOURCE_DIR}/store/index/analyser/facets.h
            ${PROJECT_SOURCE_DIR}/store/model/description/attributes.h
-           ${CMAKE_CURRENT_SOURCE_DIR}/http/rows/search_layout.h
+           ${CMAKE_CURRENT_SOURCE_DIR}/http/i18n/search_layout.h
            ${CMAKE_CURRENT_SOURCE_DIR}/http/i18n/page_tables.c)
 set(web_out ${CMAKE_CURRENT_BINARY_DIR}/web)
 add_custom_command(

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/rows/search_layout.h"
+#include "node/http/i18n/search_layout.h"
 #include "node/http/rows/value_names.h"
 #include "node/http/v1/search_filters.h"
 

@@ -1,5 +1,6 @@
 #include "node/http/html/search_notes.h"
 
+#include "store/search/parse/machine_ranges.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -53,11 +54,26 @@ static void put_blocking_filters(struct fc_html_page *page, const struct fc_read
         fc_markup(&page->main, NULL, "</p>\n");
 }
 
+static void put_town_note(struct fc_html_page *page, const struct fc_query_fault *note)
+{
+    const char *text = fc_word(page->words, note->meant ? "note.towns" : "note.town");
+    const char *placeholder = strstr(text, "{meant}");
+    if (placeholder)
+        fc_markup(&page->main, NULL, "<p>%.*s%s%s</p>\n", (int)(placeholder - text), text,
+                  note->meant, placeholder + strlen("{meant}"));
+    else
+        fc_markup(&page->main, NULL, "<p>%s</p>\n", text);
+}
+
 void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *readable,
                           const struct fc_query *query, const struct fc_query_result *result)
 {
     const char *text = fc_word(page->words, "search.truncated");
     const char *placeholder = text ? strstr(text, "{count}") : NULL;
+    struct fc_query_fault note = {0};
+    fc_query_note_towns(query, &note);
+    if (note.text[0])
+        put_town_note(page, &note);
     if (result->hit_count == 0)
         put_blocking_filters(page, readable, query);
     /* Loose matches were left out: they have only synonyms of the typed words, and only outside

@@ -5,7 +5,7 @@
 #include <pthread.h>
 #include <stdio.h>
 
-#include "node/http/rows/search_layout.h"
+#include "node/http/i18n/search_layout.h"
 #include "store/index/analyser/facets.h"
 
 #define FACET(id, name, ...) "\"" name "\", "

@@ -10,7 +10,7 @@
 #include <stdio.h>
 
 #include "node/http/i18n/messages.h"
-#include "node/http/rows/search_layout.h"
+#include "node/http/i18n/search_layout.h"
 #include "store/util/arena.h"
 
 /* The person for whom the rows are made. */

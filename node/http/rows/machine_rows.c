@@ -59,11 +59,11 @@ void fc_row_variant_of(struct fc_row_builder *builder)
     for (uint32_t i = 0; key && i < linked.count; i++)
         is_key |= strcmp(linked.items[i], key) == 0;
     if (key)
-        fc_row_add(builder,
-                   (struct fc_row_item){.text = key,
-                                        .href = is_key && builder->feed
-                                                    ? fc_row_entry_path(builder, builder->feed, key)
-                                                    : NULL});
+        fc_row_add(builder, (struct fc_row_item){
+                                .text = description->service_name ? description->service_name : key,
+                                .href = is_key && builder->feed
+                                            ? fc_row_entry_path(builder, builder->feed, key)
+                                            : NULL});
 }
 
 /* -- the table of machines --------------------------------------------------------------------- */

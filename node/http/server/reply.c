@@ -258,7 +258,7 @@ static void drop_halves(char *text)
 void fc_http_fail(struct fc_http_call *call, unsigned status, const char *code, const char *format,
                   ...)
 {
-    char detail[1024];
+    char detail[2304];
     va_list args;
     va_start(args, format);
     vsnprintf(detail, sizeof detail, format, args);

@@ -109,7 +109,7 @@ bool fc_http_query_bool(struct fc_http_call *call, const char *name, bool *out)
 static void refuse_unknown_parameter(struct fc_http_call *call, struct fc_span name,
                                      const char *const names[])
 {
-    char known[900] = "";
+    char known[2000] = "";
     size_t len = 0;
     for (size_t i = 0; names[i] && len < sizeof known; i++)
         len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", i ? ", " : "", names[i]);

@@ -231,7 +231,6 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
     preview(run, offer->change == FC_SHEET_ADDED ? "added" : "changed", offer);
     if (!run->silent && run->plan->dry_run && offer->change != FC_SHEET_ADDED)
         fc_label_warnings_preview(run->publisher, offer->key, offer->document);
-    run->publisher->filter_notes.lists_all = run->plan->dry_run;
     if (!run->silent)
         fc_filter_notes_add_document(&run->publisher->filter_notes, &run->publisher->reporter,
                                      offer->document);
@@ -273,6 +272,11 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     return err;
 }
 
+static enum fc_err read_entry(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out)
+{
+    return fc_held_content(ctx, key_hash, out);
+}
+
 /* Makes one pass over the files: lists the feed's keys, sends each offer to on_offer, and collects
  * the entries that the files lack in `result->gone`. The offers are published unless `result->dry`
  * is set. */
@@ -293,6 +297,9 @@ static enum fc_err read_files(struct run *run)
     options.audience_stated = fc_audience_is_set(&run->publisher->audience);
     options.publisher = run->publisher->name;
     options.participant = &run->publisher->participant;
+    run->publisher->filter_notes.lists_all = run->plan->dry_run;
+    run->publisher->filter_notes.read_entry = read_entry;
+    run->publisher->filter_notes.ctx = run->publisher;
 
     enum fc_err err = list_feed(run);
     if (err == FC_OK)

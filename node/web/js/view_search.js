@@ -130,9 +130,7 @@ class Search {
       if (value) chosen.set(name, [value]);
       else chosen.delete(name);
     }
-    /* Who asks for a size wants the cheapest that is big enough. */
-    const bySize = Object.keys(values).some((name) => name.endsWith("_min") && values[name]);
-    this.change({ chosen, sort: this.asked.sort || (bySize && !typedSort(this.asked.text) ? "monthly" : "") });
+    this.change({ chosen });
   }
 
   /* To all the matches of one service or provider. */

@@ -86,6 +86,8 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
         entry->statements = copy_to_arena(search->run, fc_buf_span(&packed), &err);
         entry->issuer =
             copy_to_arena(search->run, fc_span_str(document.issuer ? document.issuer : ""), &err);
+        if (search->is_service && document.name)
+            entry->name = copy_to_arena(search->run, fc_span_str(document.name), &err);
         out->is_supporting = document.about.is_supporting;
     }
     fc_buf_finish(&packed);

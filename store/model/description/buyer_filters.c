@@ -85,10 +85,20 @@ static void add_monthly(struct fc_buf *out, struct fc_monthly monthly)
                   (unsigned)monthly.min_term_months);
 }
 
+static void add_attributes(struct fc_buf *out, const struct fc_attribute_values *values)
+{
+    char text[FC_ATTRIBUTE_TEXT_BYTES];
+    for (unsigned i = 0; values && i < FC_ATTRIBUTES; i++)
+        if (values->of[i].is_known)
+            add_filter(out, fc_attributes[i].name,
+                       fc_attribute_text((enum fc_attribute)i, &values->of[i], text));
+}
+
 void fc_desc_buyer_filters(const struct fc_description *about, uint64_t now_ms, struct fc_buf *out)
 {
     const struct fc_price_period *period = fc_price_period_on(about->prices, fc_day_of(now_ms));
     const struct fc_price_classes price = fc_desc_price_classes(about, period);
+    add_attributes(out, about->attributes);
     add_set(out, "hosting-only", about->hosting_only);
     add_set(out, "jurisdiction-only", about->jurisdiction_only);
     add_certificates(out, about->certificates, now_ms);

@@ -118,8 +118,9 @@ struct fc_description {
     struct fc_attribute_values *attributes; /* of a service; NULL if it has none */
     const struct fc_desc_flavour *flavours; /* none, or at least two */
     uint32_t flavour_count;
-    const char *variant_of; /* the IRI of the service that it is a size of (inheritance.h) */
-    bool has_inherited;     /* that service's statements were added */
+    const char *variant_of;   /* the IRI of the service that it is a size of (inheritance.h) */
+    const char *service_name; /* of that service, once it is found */
+    bool has_inherited;       /* that service's statements were added */
     const struct fc_code *lifecycle;       /* NULL if it is current */
     struct fc_desc_unreads not_understood; /* the first FC_UNREAD_LISTED_MAX */
     /* The countries that the set of a filter `hosting-only` or `jurisdiction-only` must contain,

@@ -294,6 +294,9 @@ static void graft_entry(struct assembly *assembly, const struct link *link,
         return;
     }
     describer->result->has_inherited |= entry->is_service;
+    if (entry->is_service && entry->name.len > 0)
+        describer->result->service_name =
+            fc_desc_copy(describer, (const char *)entry->name.data, entry->name.len);
     add_copy(describer, &assembly->keys, entry->key);
     add_copy(describer, &assembly->issuers, entry->issuer);
 }

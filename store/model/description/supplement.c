@@ -2,10 +2,9 @@
 
 #include "store/util/pack.h"
 
-/* A secondary entry has a further field. Such entries come last, so a command of release 0.5 reads
- * the others and stops there. */
+/* A secondary entry has a further field, and a service two. Such entries come last, so a command of
+ * release 0.5 reads the others and stops there. */
 enum { FIELDS = 6 };
-enum { SECONDARY = 1, SERVICE };
 
 static void pack_bytes(struct fc_buf *out, struct fc_span bytes)
 {
@@ -14,7 +13,7 @@ static void pack_bytes(struct fc_buf *out, struct fc_span bytes)
 
 void fc_supplement_append(struct fc_buf *supplement, const struct fc_linked_entry *entry)
 {
-    fc_pack_array(supplement, FIELDS + entry->is_secondary);
+    fc_pack_array(supplement, FIELDS + entry->is_secondary + entry->is_service);
     pack_bytes(supplement, entry->iri);
     pack_bytes(supplement, entry->key);
     pack_bytes(supplement, fc_span(entry->commitment.b, sizeof entry->commitment.b));
@@ -22,7 +21,9 @@ void fc_supplement_append(struct fc_buf *supplement, const struct fc_linked_entr
     pack_bytes(supplement, entry->issuer);
     pack_bytes(supplement, entry->statements);
     if (entry->is_secondary)
-        fc_pack_uint(supplement, entry->is_service ? SERVICE : SECONDARY);
+        fc_pack_uint(supplement, 1);
+    if (entry->is_service)
+        pack_bytes(supplement, entry->name);
 }
 
 bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out)
@@ -31,15 +32,16 @@ bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out)
     if (rest->len == 0)
         return false;
     fc_unpack_init(&in, *rest);
-    const uint32_t fields = fc_unpack_array(&in, FIELDS, FIELDS + 1);
+    const uint32_t fields = fc_unpack_array(&in, FIELDS, FIELDS + 2);
     out->iri = fc_unpack_bin(&in, rest->len);
     out->key = fc_unpack_bin(&in, rest->len);
     fc_unpack_fixed(&in, out->commitment.b, sizeof out->commitment.b);
     out->is_restricted = fc_unpack_uint(&in, 1) == 1;
     out->issuer = fc_unpack_bin(&in, rest->len);
     out->statements = fc_unpack_bin(&in, rest->len);
-    out->is_secondary = fields > FIELDS;
-    out->is_service = fields > FIELDS && fc_unpack_uint(&in, SERVICE) == SERVICE;
+    out->is_secondary = fields > FIELDS && fc_unpack_uint(&in, 1) == 1;
+    out->is_service = fields > FIELDS + 1;
+    out->name = out->is_service ? fc_unpack_bin(&in, rest->len) : (struct fc_span){0};
     if (in.err == FC_OK)
         *rest = fc_span_from(*rest, in.pos);
     return in.err == FC_OK;

@@ -23,6 +23,7 @@ struct fc_linked_entry {
     bool is_secondary;         /* only the second round of links.c reaches it */
     bool is_service;           /* the offer is one of its sizes; it is secondary too */
     struct fc_span issuer;     /* of its credential; may be empty */
+    struct fc_span name;       /* of a service; may be empty */
     /* Packed as in store/model/document/graft.h. Empty if a limit left them out. */
     struct fc_span statements;
 };

@@ -71,6 +71,23 @@ bool fc_attribute_filter_passes(const struct fc_attribute_filter *filter,
            fc_attribute_filter_has_code(filter, fc_span_str(value->code));
 }
 
+static bool is_size(enum fc_query_field field)
+{
+    const enum fc_attribute attribute = fc_field_attribute(field);
+    return attribute < FC_ATTRIBUTES && fc_attributes[attribute].owner == FC_OF_FLAVOUR;
+}
+
+enum fc_query_sort fc_query_order(const struct fc_query *query)
+{
+    bool by_size = false;
+    for (uint16_t i = 0; i < query->term_count; i++) {
+        if (query->terms[i].field == FC_QUERY_ANY)
+            return query->sort;
+        by_size |= is_size(query->terms[i].field);
+    }
+    return by_size && query->sort == FC_QUERY_BEST ? FC_QUERY_MONTHLY_UP : query->sort;
+}
+
 enum fc_collapse fc_query_collapse(const struct fc_query *query)
 {
     bool by_size = false, by_provider = false, by_service = false;
@@ -78,12 +95,12 @@ enum fc_collapse fc_query_collapse(const struct fc_query *query)
         return query->collapse;
     for (uint16_t i = 0; i < query->term_count; i++) {
         const enum fc_query_field field = query->terms[i].field;
-        const enum fc_attribute attribute = fc_field_attribute(field);
-        by_size |= attribute < FC_ATTRIBUTES && fc_attributes[attribute].owner == FC_OF_FLAVOUR;
+        by_size |= is_size(field);
         by_provider |= field == FC_QUERY_PROVIDER || field == FC_QUERY_PARTICIPANT;
         by_service |= field == FC_QUERY_VARIANT_OF;
     }
-    if (by_service || (by_size && by_provider))
+    /* A group's cheapest match would hide its largest or dearest. */
+    if (by_service || (by_size && by_provider) || query->sort >= FC_QUERY_MONTHLY_DOWN)
         return FC_COLLAPSE_NONE;
     return by_size ? FC_COLLAPSE_PROVIDER : FC_COLLAPSE_SERVICE;
 }

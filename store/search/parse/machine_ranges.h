@@ -23,8 +23,13 @@ bool fc_attribute_filter_passes(const struct fc_attribute_filter *filter,
                                 const struct fc_attribute_values *values);
 
 /* Returns how the query's hits are grouped. FC_COLLAPSE_AUTO is by provider under a filter by size,
- * and otherwise by service. It does not group what a query has narrowed to one such group. */
+ * and otherwise by service. It does not group what a query has narrowed to one such group, nor
+ * in the order of an attribute or with the dearest first. */
 enum fc_collapse fc_query_collapse(const struct fc_query *query);
+
+/* Returns the order of the hits. Under a filter by size and without words, the best is the
+ * cheapest. */
+enum fc_query_sort fc_query_order(const struct fc_query *query);
 
 enum { FC_NEAR_DEFAULT_KM = 50 };
 

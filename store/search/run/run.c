@@ -12,6 +12,7 @@
 #include "store/search/read/name_order.h"
 #include "store/search/read/places.h"
 #include "store/search/read/search_run.h"
+#include "store/search/parse/machine_ranges.h"
 #include "store/search/read/sort_by_name.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/read/values.h"
@@ -599,6 +600,12 @@ static enum fc_err run_query(struct fc_replica *replica, struct fc_replica *cons
     enum fc_err err = view_count > FC_QUERY_VIEWS_MAX ? FC_E_BOUND : check(query);
     if (err != FC_OK)
         return err;
+    struct fc_query ordered;
+    if (fc_query_order(query) != query->sort) {
+        ordered = *query;
+        ordered.sort = fc_query_order(query);
+        query = &ordered;
+    }
     struct fc_query_result *found = fc_run_result();
     struct fc_search_run *run = found ? create(replica, query, found) : NULL;
     if (!run) {

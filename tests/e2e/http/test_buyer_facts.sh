@@ -40,9 +40,10 @@ shows served both 'only for research' ' and '
 shows about either 'eq member or purpose eq research'
 shows served sovereign 'mailto:sales@nuage.example'
 shows results sovereign 'Provider states: ' '€9 per month' 'Data in '
-shows results subsidiary 'Not stated: subcontractor'
+! results subsidiary | grep -q 'Not stated' || fail "a card lists what is not stated"
+shows results subsidiary+jurisdiction:US 'Not stated: subcontractor'
 listed() { fc solo search "key:$cloud/$1"; }
-shows listed subsidiary '€5 per month' 'Provider states: ' 'Not stated: subcontractor'
+shows listed subsidiary '€5 per month' 'Provider states: '
 ! results lapsed | grep -q 'Provider states: .*HDS' || fail "a card shows an expired certificate"
 meta sovereign fr | grep -qF 'par mois' || fail "the rows are not in French"
 

@@ -60,6 +60,8 @@ api() { curl -s "$url/v1/search?$1" | jq -cr "$2"; }
 names='[.hits[] | .name.text + (if .more then "+\(.more)" else "" end)] | join(" ")'
 is "L8 E8 E16 LG2 EG1" api "vcpu_min=8&ram_min=32&hosting-only=EU&sort=monthly" "$names"
 is "L8+1 E8+2" api "vcpu_min=8&ram_min=32&hosting-only=EU&sort=monthly&collapse=auto" "$names"
+is "L8 E8 E16 LG2 EG1" api "vcpu_min=8&ram_min=32&hosting-only=EU" "$names"
+is "EG1 LG2 E16 E8 L8" api "vcpu_min=8&ram_min=32&hosting-only=EU&sort=-monthly&collapse=auto" "$names"
 is "EG1 E16 E8 E2" api "variant-of=https://m.example/elbe&sort=-ram&collapse=auto" "$names"
 is '[101,"Dresden",32]' api "near=Leipzig&near_km=150&vcpu=8" '.hits[0] | [.distance_km, .sites[0].town, .attributes.ram]'
 is '{"arm64":1,"x86-64":6}' api "facets=arch" '.facets.arch.values | map({(.value): .count}) | add'
@@ -70,6 +72,8 @@ curl -s "$url/search?gpu-memory_min=80&near=Leipzig&near_km=300" >page
 for text in '<table class="machines">' '1 × h100' Falkenstein '€1,900' 'name="near" value="Leipzig"'; do
     grep -qF "$text" page || fail "the page lacks $text"
 done
+curl -s "$url/search?near=Leipzg" | grep -q 'town is not known' || fail "an unknown town has no note"
+fc solo get --about https://m.example/e8 | grep -q 'Elbe Compute' || fail "the service is not named"
 fc solo get --about https://shop.example/several | grep -q 'vCPU: 2 · RAM: 300' || fail "no flavours"
 
 # An export imports again unchanged. A value that is not understood stays text.
@@ -80,3 +84,17 @@ printf 'ID;Name;Type;vCPU;RAM (geplant);Availability\nvague;Vague;service;bis 8;
 fc solo import vague.csv --base https://m.example/ >out 2>&1 || fail "$(cat out)"
 [ "$(grep -c 'is not understood as' out)" -ge 2 ] || fail "$(cat out)"
 is '{"availability":99.9}' describe solo https://m.example/vague .attributes
+
+# Numbers follow the sheet's convention. A dry run judges a size together with its service.
+sheet() { printf 'ID;Name;Type;Variant of;Data stored in;Disk (GB);GPU model;Price\n%s\n' "$1" >more.csv; }
+sheet 'big;Big;service;elbe;DE;1.920;A100 80GB;9,50 EUR/month
+far;Far;service;elbe;FI;200 GB SSD;;'
+fc solo import more.csv --base https://m.example/ --dry-run >out 2>&1 || fail "$(cat out)"
+for text in 'big: passes disk:1920 gpu-memory:80 .*jurisdiction-only:EU .*monthly:9.50EUR' \
+    'far: passes disk:200 ' "far: it adds a site's country"; do
+    grep -q "$text" out || fail "no $text: $(cat out)"
+done
+! grep -q 'big: it adds' out || fail "$(cat out)"
+sheet 'big;Big;service;elbe;DE;1.920;;9 EUR/month'
+! fc solo import more.csv --base https://m.example/ >out 2>&1 || fail "1.920 was guessed"
+grep -q 'is ambiguous' out || fail "$(cat out)"

@@ -1,7 +1,7 @@
 /* How the search page is laid out, with and without JavaScript. The page's script gets both tables
- * as js/facets.js (node/http/i18n/page_tables.c). */
-#ifndef FC_NODE_HTTP_ROWS_SEARCH_LAYOUT_H
-#define FC_NODE_HTTP_ROWS_SEARCH_LAYOUT_H
+ * as js/facets.js (page_tables.c). */
+#ifndef FC_NODE_HTTP_I18N_SEARCH_LAYOUT_H
+#define FC_NODE_HTTP_I18N_SEARCH_LAYOUT_H
 
 /* The groups of filters, in their order: X(name, scope). A name is that of a facet, or "size" for
  * the attributes, or "date". The scope says which results the group applies to: "service", "data"
