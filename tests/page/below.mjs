@@ -25,7 +25,7 @@ async function stays(at, canonical) {
   await page.goto(`${at}/changes`);
   await loaded(page);
   await page.goBack();
-  await page.locator("main:not(:has([data-served])) .hit").first().waitFor();
+  await page.locator("main:not(:has([data-served])) :is(.hit, table.machines)").first().waitFor();
   for (const link of await page.locator("#top nav a:not([data-section=part]), #foot a:not([href*='/v1/'])").all()) {
     if (!await link.isVisible()) await page.locator(".menu summary").click();
     await link.click();
