@@ -42,7 +42,8 @@ def print_sizes(count, rng):
     services = [cloud.service(f"service-{number}", cloud.stored(*sites[number]),
                               cloud.by(f"Provider {number % 200}", "DE", "DE"),
                               cloud.certified({"name": "ISO 27001"}),
-                              kind="gx:VirtualMachineServiceOffering") for number in range(SERVICES)]
+                              kind="gx:VirtualMachineServiceOffering")
+                for number in range(SERVICES)]
     for service in services:
         print(json.dumps(service))
     for number in range(count):
@@ -52,12 +53,14 @@ def print_sizes(count, rng):
         if rng.randrange(10) == 0:
             values.update({"gpus": 1, "gpu-memory": rng.choice([24, 48, 80])})
         print(json.dumps({
-            "@context": {"@vocab": "https://schema.org/", "gx": "https://w3id.org/gaia-x/development#"},
+            "@context": {"@vocab": "https://schema.org/",
+                         "gx": "https://w3id.org/gaia-x/development#"},
             "@id": f"https://cloud.example/size-{number}", "@type": "Service", "name": f"S{number}",
             "isVariantOf": {"@id": f"https://cloud.example/service-{owner}"},
             "gx:hostedOn": {"@type": "gx:Datacenter", "gx:location": {
                 "gx:countryCode": country, "addressLocality": TOWNS[country]}},
-            "additionalProperty": [{"propertyID": name, "value": value} for name, value in values.items()],
+            "additionalProperty": [{"propertyID": name, "value": value}
+                                   for name, value in values.items()],
             "offers": {"priceCurrency": "EUR", "priceSpecification": {
                 "price": round(cores * rng.uniform(0.005, 0.05), 4), "unitText": "hour"}}}))
 

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The served page, the API's rows and the command line show the same facts and warnings.
+# shellcheck disable=SC2154 # cloud_offers.sh sets cloud
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/cloud_offers.sh
 . "$(dirname "$0")/../cloud_offers.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Machines are found by size and distance, from a sheet and from Gaia-X's flavours, in every
 # interface.
+# shellcheck disable=SC2154 # labels.sh sets e2e
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/labels.sh
 . "$(dirname "$0")/../labels.sh"

@@ -50,8 +50,10 @@ shows() {
     curl -s "$url$(curl -s "$url/v1/search?q=key:$cloud/$1" | jq -r '.hits[0].page')" >page
     fc solo get --about "$cloud/$1" >about
     for text in "${@:2}"; do
-        cp page out && said "$text"
-        cp about out && said "$text"
+        cp page out
+        said "$text"
+        cp about out
+        said "$text"
     done
 }
 shows sum '(Server) + ' '€2 per month (IPv4 address)' '€42'
