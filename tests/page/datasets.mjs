@@ -163,7 +163,7 @@ export async function frame() {
   const { page, open, close } = await reader({ size: "phone" });
   await open("/search?q=gpu");
   ok(await page.locator(".brand").innerText() === "European Demo Space" && (await page.title()).endsWith("European Demo Space"), "the federation is not named");
-  await page.locator(".hit").first().waitFor();
+  await page.locator(".hit, table.machines").first().waitFor();
   await page.getByRole("link", { name: "Skip to results" }).press("Enter");
   ok(await page.locator(".results:focus").count() === 1, "the skip link does not lead to the results");
   await page.locator(".menu summary").press("Enter");

@@ -3,6 +3,7 @@ import { h, icon } from "./dom.js";
 import { attributes, filterGroups } from "./facets.js";
 import { licenseWord } from "./facts_text.js";
 import { country, known, number, t, tongue } from "./i18n.js";
+import { areMachines } from "./machine_table.js";
 import { clearName } from "./same_party.js";
 import { dateForm, placeForm, priceForm, priceNames, rangeChip, rangeNames } from "./search_ranges.js";
 import { sizeForm, sizeNames } from "./search_size.js";
@@ -10,7 +11,7 @@ import { sizeForm, sizeNames } from "./search_size.js";
 const SHOWN = 5;
 /* Another facet answers the same question more strictly, so these appear only if a link has chosen them. */
 const SUPERSEDED = ["label", "hosting", "jurisdiction"];
-const expanded = new Set(["kind", "size", "attested", "provider-attested", "theme", "format"]); /* groups that are open; the reader opens the others */
+const expanded = new Set(["kind", "attested", "provider-attested", "theme", "format"]); /* groups that are open; the reader opens the others */
 const open = new Set(); /* lists that show all their values */
 
 const inWords = (prefix) => (value) => {
@@ -155,6 +156,7 @@ export function facetList(page, chosen, toggle, typed) {
   if (used.includes("price") || (total > 1 && facets.price?.values.some((it) => it.value === "paid"))) add("price", titleOf("price"));
   if (used.includes("date") || (total > 1 && facets.kind?.values.some((it) => it.value.startsWith("data")))) add("date", t("filter.date"));
   if (used.includes("size") || (total > 1 && (attributes.some((it) => it.name in facets) || facets.hosting?.values.length > 0))) add("size", t("filter.size"));
+  if (areMachines(page.hits) && !closed.has("size")) expanded.add("size");
   for (const facet of used) if (!closed.has(facet)) expanded.add(facet);
   if (focus) queueMicrotask(() => document.querySelector(`[data-id="${CSS.escape(focus)}"]`)?.focus());
   return [...groups].filter(([facet]) => used.includes(facet) || appliesTo(page, facet)).sort(([a], [b]) => rankOf(a) - rankOf(b)).map(([facet, fieldset]) => folding(facet, fieldset));
