@@ -607,6 +607,8 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
     *head = (struct fc_fetch_head){.retry_ms = 0};
     if (*status > 0)
         fc_fetch_head_read(fetch->curl, head);
+    if (*status == 206 && head->total_count > 0) /* TM Forum's APIs answer so for a whole page */
+        *status = 200;
     return err;
 }
 

@@ -131,6 +131,9 @@ void fc_fetch_head_read(CURL *curl, struct fc_fetch_head *head)
     for (char *at = head->type; *at; at++)
         *at = (char)tolower((unsigned char)*at);
 
+    char total[32];
+    read_header(curl, "X-Total-Count", total, sizeof total);
+    head->total_count = isdigit((unsigned char)total[0]) ? strtoull(total, NULL, 10) : 0;
     read_header(curl, "ETag", head->etag, sizeof head->etag);
     read_header(curl, "Last-Modified", head->modified, sizeof head->modified);
     read_header(curl, "Cache-Control", caching, sizeof caching);

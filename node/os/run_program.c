@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <termios.h>
 #include <unistd.h>
@@ -24,6 +25,7 @@ enum { INPUT_FILE = 3, OUTPUT_FILE = 4, FILE_COUNT = 5 };
 struct limits {
     uint64_t timeout_ms;
     size_t bytes_max;
+    size_t memory_bytes; /* 0: no limit */
 };
 
 /* Splits `text` in place. `words` must have space for every word and the closing NULL. Returns
@@ -57,8 +59,9 @@ static bool split_words(char *text, char **words)
  * for a standard stream, and closed for the others. */
 struct setup {
     int files[FILE_COUNT];
-    bool in_root; /* it runs in "/" */
-    int terminal; /* the terminal whose foreground job it becomes, or -1 */
+    bool in_root;                   /* it runs in "/" */
+    int terminal;                   /* the terminal whose foreground job it becomes, or -1 */
+    const char *const *environment; /* NULL for ours */
 };
 
 /* Adds the actions that give the child its terminal, its descriptors and its working directory. */
@@ -107,7 +110,11 @@ static int spawn_program(char *const *words, const struct setup *setup, pid_t *p
         posix_spawnattr_setsigdefault(&attributes, &all) == 0 &&
         posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF |
                                                   POSIX_SPAWN_SETPGROUP) == 0;
-    int error = ready ? posix_spawnp(pid, words[0], &actions, &attributes, words, environ) : ENOMEM;
+    int error = ready
+                    ? posix_spawnp(pid, words[0], &actions, &attributes, words,
+                                   setup->environment ? (char *const *)(uintptr_t)setup->environment
+                                                      : environ)
+                    : ENOMEM;
     posix_spawn_file_actions_destroy(&actions);
     posix_spawnattr_destroy(&attributes);
     return error;
@@ -121,7 +128,7 @@ static enum fc_err collect_output(pid_t pid, int input, uint64_t deadline_ms, si
 {
     struct pollfd pipe_end = {.fd = input, .events = POLLIN};
     for (;;) {
-        uint8_t chunk[4096];
+        uint8_t chunk[64 * 1024];
         siginfo_t info = {0};
         if (waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) != 0)
             return FC_E_IO;
@@ -133,7 +140,7 @@ static enum fc_err collect_output(pid_t pid, int input, uint64_t deadline_ms, si
             pipe_end.fd = -1; /* end of file: from now on, poll only sleeps */
         if (len > 0)
             fc_buf_append(out, chunk, (size_t)len);
-        fc_wipe(chunk, sizeof chunk);
+        fc_wipe(chunk, len > 0 ? (size_t)len : 0);
         if (out->len > len_max)
             return FC_E_BOUND;
         if (exited && len <= 0)
@@ -171,38 +178,55 @@ static enum fc_err supervise(pid_t pid, int input, struct limits limits, struct 
     return err;
 }
 
-/* Runs the command line. The child's descriptor number `output` is connected to a pipe, whose data
- * is appended to `out`. */
+/* The limit on CPU time ends a program that outlives us, and that on files bounds its messages. */
+static bool confine(pid_t pid, struct limits limits)
+{
+    enum { STDERR_BYTES = 1024 * 1024 };
+    const rlim_t seconds = (limits.timeout_ms / 1000) + 2;
+    const struct rlimit memory = {limits.memory_bytes, limits.memory_bytes},
+                        cpu = {seconds, seconds}, files = {STDERR_BYTES, STDERR_BYTES},
+                        core = {0, 0};
+    (void)prlimit(pid, RLIMIT_CORE, &core, NULL);
+    (void)prlimit(pid, RLIMIT_FSIZE, &files, NULL);
+    (void)prlimit(pid, RLIMIT_CPU, &cpu, NULL);
+    /* It is refused if ours is lower already. */
+    return prlimit(pid, RLIMIT_AS, &memory, NULL) == 0 || errno == EPERM || errno == ESRCH;
+}
+
+/* Runs a program. The child's descriptor number `output` is connected to a pipe, whose data is
+ * appended to `out`. */
+static enum fc_err run_words(char *const *words, struct setup *setup, int output,
+                             struct limits limits, struct fc_buf *out, struct fc_error *fault)
+{
+    int pipe_fds[2];
+    pid_t pid = 0;
+    if (pipe2(pipe_fds, O_CLOEXEC) != 0)
+        return fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(errno));
+    setup->files[output] = pipe_fds[1];
+    const int spawn_errno = spawn_program(words, setup, &pid);
+    close(pipe_fds[1]);
+    if (spawn_errno == 0 && limits.memory_bytes > 0 && !confine(pid, limits))
+        (void)kill(-pid, SIGKILL);
+    const enum fc_err err =
+        spawn_errno == 0
+            ? supervise(pid, pipe_fds[0], limits, out, fault)
+            : fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(spawn_errno));
+    close(pipe_fds[0]);
+    return err;
+}
+
 static enum fc_err run_line(const char *line, struct setup *setup, int output, struct limits limits,
                             struct fc_buf *out, struct fc_error *fault)
 {
     char *text = strdup(line);
     /* Each word but the last takes at least two bytes, and the list ends with NULL. */
     char **words = (char **)calloc(strlen(line) / 2 + 2, sizeof *words);
-    int pipe_fds[2] = {-1, -1}, spawn_errno = 0;
-    pid_t pid = 0;
     enum fc_err err = FC_E_NOMEM;
     fc_error_clear(fault);
-    if (!text || !words)
-        goto out;
-    if (!split_words(text, words)) {
+    if (text && words && split_words(text, words))
+        err = run_words(words, setup, output, limits, out, fault);
+    else if (text && words)
         err = fc_error_set(fault, FC_E_ARG, "is empty or has an unclosed quotation mark");
-        goto out;
-    }
-
-    spawn_errno = pipe2(pipe_fds, O_CLOEXEC) == 0 ? 0 : errno;
-    if (spawn_errno == 0) {
-        setup->files[output] = pipe_fds[1];
-        spawn_errno = spawn_program(words, setup, &pid);
-        close(pipe_fds[1]);
-    }
-    if (spawn_errno == 0)
-        err = supervise(pid, pipe_fds[0], limits, out, fault);
-    else
-        err = fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(spawn_errno));
-out:
-    if (pipe_fds[0] >= 0)
-        close(pipe_fds[0]);
     free((void *)words);
     free(text);
     return err;
@@ -269,6 +293,32 @@ static int make_input_file(struct fc_span input)
         return file;
     close(file);
     return -1;
+}
+
+enum fc_err fc_program_run_confined(const struct fc_confined_program *program, struct fc_buf *out,
+                                    struct fc_buf *messages, struct fc_error *error)
+{
+    static const char *const environment[] = {"HOME=/nonexistent", NULL};
+    const int input = make_input_file(program->input);
+    const int errors = input >= 0 ? make_input_file(fc_span("", 0)) : -1;
+    struct setup setup = {.files = {input, -1, errors, -1, -1},
+                          .in_root = true,
+                          .terminal = -1,
+                          .environment = environment};
+    const struct limits limits = {program->timeout_ms, program->output_bytes_max,
+                                  program->memory_bytes};
+    const enum fc_err err =
+        errors >= 0 ? run_words((char *const *)(uintptr_t)program->words, &setup, STDOUT_FILENO,
+                                limits, out, error)
+                    : fc_error_set(error, FC_E_MISSING, "cannot be started: %s", strerror(errno));
+    char text[4096];
+    const ssize_t len = errors >= 0 ? pread(errors, text, sizeof text, 0) : 0;
+    fc_buf_append(messages, text, len > 0 ? (size_t)len : 0);
+    if (input >= 0)
+        close(input);
+    if (errors >= 0)
+        close(errors);
+    return err;
 }
 
 enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, uint64_t timeout_ms,

@@ -16,6 +16,20 @@
 FC_MUST_USE enum fc_err fc_program_run(const char *line, uint64_t timeout_ms, size_t bytes_max,
                                        struct fc_buf *out, struct fc_error *error);
 
+struct fc_confined_program {
+    const char *const *words; /* its name and arguments, and NULL */
+    struct fc_span input;     /* its standard input */
+    uint64_t timeout_ms;
+    size_t output_bytes_max, memory_bytes;
+};
+
+/* Like fc_program_run, for a program that processes untrusted data. It gets none of our
+ * environment, and its memory is limited. The start of its standard error is appended to
+ * `messages`. */
+FC_MUST_USE enum fc_err fc_program_run_confined(const struct fc_confined_program *program,
+                                                struct fc_buf *out, struct fc_buf *messages,
+                                                struct fc_error *error);
+
 #define FC_PROGRAM_INPUT  "{in}"
 #define FC_PROGRAM_OUTPUT "{out}"
 
