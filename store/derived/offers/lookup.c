@@ -158,6 +158,7 @@ void fc_offer_extras_finish(struct fc_offer_extras *extras)
 {
     fc_buf_finish(&extras->supplement);
     fc_buf_finish(&extras->attestations);
+    fc_buf_finish(&extras->provenance);
 }
 
 enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,

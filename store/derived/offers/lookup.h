@@ -17,6 +17,7 @@
  * came from it. */
 struct fc_offer_extras { /* all zero is empty */
     struct fc_buf supplement, attestations;
+    struct fc_buf provenance; /* only fc_offer_provenance_get sets it */
 };
 
 /* Replaces the contents of `out`, which the caller finishes. The result is empty if there is no
@@ -32,12 +33,25 @@ FC_MUST_USE enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struc
                                                uint32_t doc, uint32_t generation,
                                                const struct fc_hash *key_hash,
                                                struct fc_offer_extras *out);
+
+/* Sets `out->provenance` for an entry of the participant that has this content. */
+FC_MUST_USE enum fc_err fc_offer_provenance_get(struct fc_replica *replica,
+                                                const struct fc_hash *participant,
+                                                struct fc_span content,
+                                                struct fc_offer_extras *out);
+
+/* Appends the content of a participant's list entry (list_entry.h), or nothing if it has no active
+ * one with this key. A private view also finds the public ones. */
+FC_MUST_USE enum fc_err fc_offer_list_entry(struct fc_replica *replica,
+                                            const struct fc_hash *participant, const char *key,
+                                            struct fc_buf *out);
 void fc_offer_extras_finish(struct fc_offer_extras *extras);
 
 static inline struct fc_document_extras fc_offer_extras_view(const struct fc_offer_extras *extras)
 {
     return (struct fc_document_extras){.supplement = fc_buf_span(&extras->supplement),
-                                       .attestations = fc_buf_span(&extras->attestations)};
+                                       .attestations = fc_buf_span(&extras->attestations),
+                                       .provenance = fc_buf_span(&extras->provenance)};
 }
 
 /* Appends to `out` the packed attestations that registers make about a participant itself. */

@@ -185,10 +185,16 @@ uint32_t fc_facets_from_numbers(uint32_t numbers);
       "a site within 50 km of a town, or as in `Leipzig+100km` or `51.34/12.37+10km`")             \
     X(VARIANT_OF, "variant-of", "", "the sizes of the service with this IRI")                      \
     FC_ATTRIBUTE_TABLE(X)
+#define FC_FILTER_ORIGIN_TABLE(X)                                                                  \
+    X(ORIGIN, "origin", "",                                                                        \
+      "`own` if its provider has signed it, or `copy` if it names another provider")               \
+    X(LIST, "list", "",                                                                            \
+      "`current` if it is from a price list that was checked lately, or `stale` if not")
 #define FC_FILTER_TABLE(X)                                                                         \
     FC_FILTER_DATE_TABLE(X)                                                                        \
     FC_FILTER_COST_TABLE(X)                                                                        \
     FC_FILTER_MACHINE_TABLE(X)                                                                     \
+    FC_FILTER_ORIGIN_TABLE(X)                                                                      \
     X(BBOX, "bbox", "",                                                                            \
       "`west,south,east,north` in degrees: one of the entry's areas intersects it")
 

@@ -40,6 +40,9 @@ enum fc_filter_term {
     FC_FILTER_FLAVOUR,
     FC_FILTER_POINT,
     FC_FILTER_VARIANT_OF,
+    FC_FILTER_ORIGIN, /* see origin_values.h for this and the next two */
+    FC_FILTER_LIST,
+    FC_FILTER_LIST_CHECK,
 };
 
 #define FC_ANY_CURRENCY "*" /* the currency of a free offer */

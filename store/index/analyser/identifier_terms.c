@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/index/analyser/origin_values.h"
+
 uint32_t fc_column_of_sha256(const struct fc_hash *sha256)
 {
     uint32_t value = fc_get_be32(sha256->b);
@@ -42,6 +44,9 @@ void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_FOLLOW_UP}, 1);
     if (document && document->about.is_supporting)
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_SUPPORTING}, 1);
+
+    if (document)
+        fc_origin_terms_add(terms, entry, content, document);
 
     if (content.data) {
         const struct fc_hash sha256 = fc_sha256(content);

@@ -80,6 +80,9 @@ struct fc_description {
     struct fc_desc_texts titles, alternative_titles, descriptions, keywords;
     struct fc_desc_strings identifiers;
     struct fc_desc_strings sources; /* IRIs of what it was derived from */
+    const char *list;               /* the key of the list entry that it names (list_entry.h) */
+    const struct fc_provenance
+        *provenance; /* of a stored entry, if its extras have it (origin.h) */
 
     struct fc_desc_agents providers; /* who offers it; the publishers unless it names others */
     struct fc_desc_agent provider;   /* `providers` merged, if they are a single party */

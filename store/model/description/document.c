@@ -5,6 +5,7 @@
 #include "store/model/description/document.h"
 
 #include "store/model/description/describer.h"
+#include "store/model/description/origin.h"
 #include "store/model/description/search_texts.h"
 #include "store/model/document/envelope.h"
 #include "store/model/document/text.h"
@@ -104,6 +105,8 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
     }
     if (!describer.failed && request->summary == FULL_SUMMARY)
         fc_summary_fill_rest(&describer, out);
+    if (!describer.failed && request->extras && request->extras->provenance.len > 0)
+        fc_provenance_describe(out, request->extras->provenance);
     if (!describer.failed && request->with_facts)
         fc_summary_facts(&describer, out, request->stored);
 

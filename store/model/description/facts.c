@@ -4,6 +4,7 @@
 #include "store/model/description/buyer_filters.h"
 #include "store/model/description/describer.h"
 #include "store/model/description/machine_json.h"
+#include "store/model/description/origin.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/json/json.h"
@@ -279,6 +280,17 @@ static void add_themes(struct facts *facts, const struct fc_document *document)
 
 /* Sets `out->facts`. `stored` is true for an entry that has been published. It then also gets the
  * facts that only search results and revocation checks use. */
+static void add_origin(struct facts *facts, const struct fc_document *document)
+{
+    struct fc_origin_marks marks;
+    char text[FC_ORIGIN_TEXT_BYTES];
+    fc_origin_marks_of_offer(document, &marks);
+    fc_origin_marks_to_text(&marks, text);
+    if (marks.names_provider || marks.count > 0)
+        add_fact(facts, FC_FIELD_ORIGIN, fc_desc_copy(facts->describer, text, strlen(text)));
+    add_fact(facts, FC_FIELD_LIST, document->about.list);
+}
+
 void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, bool stored)
 {
     struct facts facts = {.describer = describer};
@@ -290,6 +302,7 @@ void fc_summary_facts(struct fc_describer *describer, struct fc_document *out, b
         add_strings(&facts, FC_FIELD_IDENTIFIER, first_of(describer->result->identifiers));
         add_strings(&facts, FC_FIELD_SOURCE, describer->result->sources);
         add_machine(&facts, describer->result);
+        add_origin(&facts, out);
         add_monthly_costs(&facts, describer->result->prices);
         add_themes(&facts, out);
         add_fact(&facts, FC_FIELD_ENDPOINT, out->endpoint);

@@ -66,6 +66,8 @@ enum fc_document_field {
     FC_FIELD_SOURCE,     /* IRIs of what it was derived from */
     FC_FIELD_MACHINE,    /* the members of machine_json.h, as a JSON object */
     FC_FIELD_POINT,      /* of a site: its latitude and longitude, with a space between them */
+    FC_FIELD_ORIGIN,     /* as fc_origin_marks_to_text writes it */
+    FC_FIELD_LIST,       /* the key of its list entry */
     FC_FIELD_MONTHLY,    /* the monthly cost, as JSON */
 #define FC_FACT_FIELD(id, ...) FC_FACT_##id,
     FC_FACT_TABLE(FC_FACT_FIELD)

@@ -17,6 +17,7 @@
 
 #include "store/model/codes/gazetteer.h"
 #include "store/model/description/inheritance.h"
+#include "store/model/description/list_entry.h"
 #include "store/model/description/walk.h"
 #include "store/model/document/country.h"
 #include "store/model/document/graft.h"
@@ -118,7 +119,7 @@ static bool is_linkable_iri(const char *text)
         return false;
     const bool is_global =
         strstr(text, "://") || strncmp(text, "urn:", 4) == 0 || strncmp(text, "did:", 4) == 0;
-    return is_global && fc_iri_ok(text);
+    return is_global && fc_iri_ok(text) && !fc_is_list_key(text);
 }
 
 /* Returns the key that the entry behind a reference would have, or NULL. It mirrors how keys are

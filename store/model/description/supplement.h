@@ -39,6 +39,7 @@ bool fc_supplement_next(struct fc_span *rest, struct fc_linked_entry *out);
 struct fc_document_extras {
     struct fc_span supplement;
     struct fc_span attestations; /* as written by fc_attestation_pack */
+    struct fc_span provenance;   /* as written by fc_provenance_pack */
     /* Set the next three members to build a supplement instead of reading one. `find` looks up a
      * link and returns whether there is such an entry. With `is_service`, it gives what a size
      * inherits from it. */

@@ -49,6 +49,9 @@ bool fc_rdf_json_begins(struct fc_span text, size_t *len)
     return true;
 }
 
+enum place { UNNAMED, NAMED_ONCE, NAMED_OFTEN, WRITTEN };
+enum { NESTING_MAX = 6 };
+
 struct writing {
     struct fc_json *json;
     const struct fc_rdf *rdf;
@@ -61,6 +64,9 @@ struct writing {
     FILE *out;       /* where each node goes once it is written; NULL: all stay in `json` */
     unsigned indent; /* there: spaces before it, */
     bool beside;     /* and it has one before it */
+    uint8_t *places; /* by term: an enum place. NULL if no node is nested */
+    unsigned depth;  /* of nested nodes around the one being written */
+    enum fc_err err; /* of a nested node */
 };
 _Static_assert(FC_RDF_PREFIXES <= 32, "a bit for each prefix");
 
@@ -129,8 +135,33 @@ static void put_id(struct writing *w, fc_rdf_id id)
     }
 }
 
+static enum fc_err put_node(struct writing *w, const char *key, const struct fc_rdf_triple *of);
+
+static bool is_nestable(const struct writing *w, fc_rdf_id id)
+{
+    return w->places && w->places[id] == NAMED_ONCE && fc_rdf_kind(w->rdf, id) == FC_RDF_BLANK;
+}
+
+/* Writes a node in the place that names it, and returns whether that was possible. */
+static bool nest_node(struct writing *w, const char *key, fc_rdf_id id)
+{
+    size_t count = 0;
+    const struct fc_rdf_triple *of =
+        is_nestable(w, id) && w->depth < NESTING_MAX ? fc_rdf_of(w->rdf, id, &count) : NULL;
+    if (count == 0)
+        return false;
+    w->depth++;
+    const enum fc_err err = put_node(w, key, of);
+    w->depth--;
+    if (err != FC_OK)
+        w->err = err;
+    return true;
+}
+
 static void put_value(struct writing *w, const char *key, fc_rdf_id id)
 {
+    if (nest_node(w, key, id))
+        return;
     struct fc_rdf_term term = fc_rdf_term(w->rdf, id);
     char room[128];
     if (term.kind == FC_RDF_LITERAL && term.datatype.len + term.language.len == 0) {
@@ -202,7 +233,7 @@ static void put_values(struct writing *w, fc_rdf_id predicate, fc_rdf_id *values
 }
 
 /* The node whose first statement is `of`. */
-static enum fc_err put_node(struct writing *w, const struct fc_rdf_triple *of)
+static enum fc_err put_node(struct writing *w, const char *key, const struct fc_rdf_triple *of)
 {
     size_t count = 1, run;
     while (of + count < w->triples + w->triple_count && of[count].s == of->s)
@@ -214,9 +245,12 @@ static enum fc_err put_node(struct writing *w, const struct fc_rdf_triple *of)
         return FC_E_NOMEM;
     for (size_t i = 0; i < count; i++)
         odd |= taken_back(fc_rdf_term(w->rdf, of[i].p).text);
-    fc_json_object(w->json, NULL);
+    fc_json_object(w->json, key);
     uint32_t before = hide(w, odd);
-    put_id(w, of->s);
+    if (w->depth == 0)
+        put_id(w, of->s);
+    if (w->places)
+        w->places[of->s] = WRITTEN;
     for (size_t i = 0; i < count; i += run) {
         for (run = 0; i + run < count && of[i + run].p == of[i].p; run++)
             values[run] = of[i + run].o;
@@ -284,6 +318,11 @@ static enum fc_err close_list(struct writing *w)
     return fprintf(w->out, "]\n%*s}", (int)w->indent, "") < 0 ? FC_E_IO : FC_OK;
 }
 
+static bool is_written(const struct writing *w, fc_rdf_id id)
+{
+    return w->places && w->places[id] == WRITTEN;
+}
+
 static enum fc_err put_nodes(struct writing *w, const struct fc_rdf_triple *triples, size_t count)
 {
     size_t order_bytes = (count + 1) * sizeof(const struct fc_rdf_triple *);
@@ -299,10 +338,15 @@ static enum fc_err put_nodes(struct writing *w, const struct fc_rdf_triple *trip
     if (subjects > 0)
         qsort_r(order, subjects, sizeof *order, by_place, w);
     for (size_t i = 0; i < subjects && err == FC_OK; i++) {
-        err = put_node(w, order[i]);
+        if (!is_nestable(w, order[i]->s) && !is_written(w, order[i]->s))
+            err = put_node(w, NULL, order[i]);
         if (err == FC_OK && w->out)
             err = put_out(w, strlen("\n"));
     }
+    /* Nodes in a cycle, or too deep to be nested, are left. */
+    for (size_t i = 0; i < subjects && err == FC_OK && w->places; i++)
+        if (!is_written(w, order[i]->s))
+            err = put_node(w, NULL, order[i]);
     fc_spill_free(order, order_bytes);
     return err;
 }
@@ -318,6 +362,51 @@ enum fc_err fc_rdf_json_nodes(struct fc_json *json, const struct fc_rdf *rdf, fc
         err = put_nodes(&w, all, count);
     free(w.names);
     return err;
+}
+
+static uint32_t prefix_bit(struct fc_span iri)
+{
+    size_t at;
+    const struct fc_rdf_prefix *prefix = fc_rdf_prefix_of(iri, &at);
+    return prefix ? bit_of(prefix) : 0;
+}
+
+/* The prefixes of a statement's property, class and datatype. */
+static uint32_t prefixes_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
+{
+    const struct fc_span property = fc_rdf_term(rdf, triple->p).text;
+    const struct fc_rdf_term object = fc_rdf_term(rdf, triple->o);
+    if (object.kind == FC_RDF_IRI && fc_span_eq(property, fc_span_str(FC_RDF_TYPE)))
+        return prefix_bit(object.text);
+    return prefix_bit(property) | (object.datatype.len ? prefix_bit(object.datatype) : 0);
+}
+
+enum fc_err fc_rdf_json_compact(struct fc_json *json, const struct fc_rdf *rdf, fc_rdf_id first)
+{
+    struct writing w = {.json = json, .rdf = rdf, .label = "b", .first = first};
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    uint32_t used = 0;
+    w.places = calloc(fc_rdf_term_count(rdf) + 1, 1);
+    enum fc_err err = w.places ? fc_rdf_blank_names(rdf, &w.names, NULL) : FC_E_NOMEM;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        used |= prefixes_of(rdf, &all[i]);
+        w.places[all[i].o] = w.places[all[i].o] == UNNAMED ? NAMED_ONCE : NAMED_OFTEN;
+    }
+    w.hidden = ~used;
+
+    fc_json_object(json, "@context");
+    for (const struct fc_rdf_prefix *each = fc_rdf_prefixes(); each->prefix; each++)
+        if (used & bit_of(each))
+            fc_json_text(json, each->prefix, each->ns);
+    fc_json_end(json);
+    fc_json_array(json, "@graph");
+    if (err == FC_OK)
+        err = put_nodes(&w, all, count);
+    fc_json_end(json);
+    free(w.names);
+    free(w.places);
+    return err == FC_OK ? w.err : err;
 }
 
 static enum fc_err put_graph(struct writing *w, const struct fc_rdf_quad *quads, size_t count)

@@ -37,6 +37,11 @@ void fc_rdf_json_context(struct fc_json *json);
  * ways. `work` grows as fc_rdf_blank_names says. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_json_nodes(struct fc_json *json, const struct fc_rdf *rdf,
                                           fc_rdf_id first, const char *label, uint64_t *work);
+/* "@context" and "@graph" of a small document, into an open object. The context has only the
+ * prefixes in use, and a blank node that is named once stands in that place. Otherwise like
+ * fc_rdf_json_nodes. */
+FC_MUST_USE enum fc_err fc_rdf_json_compact(struct fc_json *json, const struct fc_rdf *rdf,
+                                            fc_rdf_id first);
 /* A document of its own, with those of named graphs, each in an object {"@id": "...", "@graph":
  * [...]}; indented. However large it is, no more of it is held than a node. FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_json_print(struct fc_rdf *rdf, FILE *out);

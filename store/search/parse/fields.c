@@ -168,6 +168,10 @@ bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_s
     *known = value;
     if (field == FC_QUERY_BBOX)
         return fc_range_bbox(value, &box);
+    if (field == FC_QUERY_ORIGIN)
+        return fc_ascii_eq(value, "own") || fc_ascii_eq(value, "copy");
+    if (field == FC_QUERY_LIST)
+        return fc_ascii_eq(value, "current") || fc_ascii_eq(value, "stale");
     if (field == FC_QUERY_NEAR)
         return fc_circle_read(value, &(struct fc_circle){0});
     if (fc_field_attribute(field) < FC_ATTRIBUTES)
@@ -215,6 +219,8 @@ static const struct {
     [FC_QUERY_NEAR] = {"Leipzig, Leipzig+100km, 51.34/12.37+10km",
                        "a town or coordinates, optionally with a radius, such as Leipzig+100km or "
                        "51.34/12.37+10km"},
+    [FC_QUERY_ORIGIN] = {"own, copy", "own or copy"},
+    [FC_QUERY_LIST] = {"current, stale", "current or stale"},
 #define ATTRIBUTE_ADVICE(id, name, alias, description, ...) [FC_QUERY_##id] = {description, description},
     FC_ATTRIBUTE_TABLE(ATTRIBUTE_ADVICE)
     [FC_QUERY_CERTIFIED] = {NULL, "a scheme with a listed edition or level, or with none"},
@@ -249,6 +255,7 @@ bool fc_query_is_strict(enum fc_query_field field)
 {
     const enum fc_facet facet = fc_field_facet(field);
     return field == FC_QUERY_MONTHLY || field == FC_QUERY_MIN_TERM || fc_query_is_machine(field) ||
+           fc_query_is_origin(field) ||
            ((unsigned)facet < FC_FACETS && fc_facets[facet].strict);
 }
 

@@ -240,7 +240,7 @@ static bool add_value(struct parser *p, enum fc_query_field field, struct fc_spa
     struct fc_span known;
     struct fc_price_range range;
     if (!fc_query_value(field, value, &known)) {
-        const enum fc_query_note code = fc_query_is_machine(field) ? FC_QUERY_NOTE_INVALID : FC_QUERY_NOTE_VALUE;
+        const enum fc_query_note code = fc_query_is_machine(field) || fc_query_is_origin(field) ? FC_QUERY_NOTE_INVALID : FC_QUERY_NOTE_VALUE;
         note(p, at, value.len, fc_query_is_date(field) ? FC_QUERY_NOTE_DATE : code,
              fc_query_values(field), "%s: must be %s", fc_query_field_name(field),
              fc_query_advice(field).text);

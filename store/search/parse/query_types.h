@@ -120,6 +120,11 @@ static inline bool fc_query_is_machine(enum fc_query_field field)
     return field >= FC_QUERY_NEAR && field <= FC_QUERY_VARIANT_OF + FC_ATTRIBUTES;
 }
 
+static inline bool fc_query_is_origin(enum fc_query_field field)
+{
+    return field == FC_QUERY_ORIGIN || field == FC_QUERY_LIST;
+}
+
 /* Caller-allocated; nothing to free. */
 struct fc_query {
     struct fc_query_clause clauses[FC_QUERY_CLAUSES_MAX];

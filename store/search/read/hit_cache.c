@@ -97,6 +97,8 @@ static bool is_told(const struct fc_document_fact *fact)
         [FC_FIELD_STATUS] = true,
         [FC_FIELD_IDENTIFIER] = true,
         [FC_FIELD_SOURCE] = true,
+        [FC_FIELD_ORIGIN] = true,
+        [FC_FIELD_LIST] = true,
         [FC_FIELD_MACHINE] = true,
 [FC_FIELD_POINT] = true,
 [FC_FIELD_MONTHLY] = true,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/index/analyser/origin_values.h"
 #include "store/search/read/joint_search.h"
 #include "store/util/list.h"
 #include "store/util/quick_hash.h"
@@ -624,7 +625,37 @@ struct feeds {
     struct fc_search_run *run;
     struct fc_places *places;
     struct fc_docs *rest;
+    struct fc_docs *listed; /* the documents with FC_ORIGIN_MARK_LISTED */
 };
+
+static enum fc_err add_marked(struct fc_search_run *run, uint64_t mark, struct fc_docs *docs)
+{
+    const struct fc_filter_item item = fc_origin_item(mark);
+    return fc_run_item(run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
+}
+
+/* Removes a signer's copies of other providers' sizes, which do not take its country. */
+static enum fc_err remove_listed_copies(const struct feeds *feeds,
+                                        const struct fc_certificate *signer, struct fc_docs *theirs)
+{
+    struct fc_origin_marks marks;
+    struct fc_docs *copies = fc_docs_create(), *own = fc_docs_create();
+    enum fc_err err = copies && own ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK) {
+        fc_docs_or(copies, theirs);
+        fc_docs_and(copies, feeds->listed);
+    }
+    if (err == FC_OK && fc_docs_count(copies) > 0) {
+        fc_origin_marks_of_signer(signer->name, signer->url, &marks);
+        for (uint32_t i = 0; i < marks.count && err == FC_OK; i++)
+            err = add_marked(feeds->run, marks.items[i], own);
+        fc_docs_minus(copies, own);
+        fc_docs_minus(theirs, copies);
+    }
+    fc_docs_destroy(copies);
+    fc_docs_destroy(own);
+    return err;
+}
 
 static enum fc_err locate_feed(void *ctx, const struct fc_replica_row *row)
 {
@@ -642,6 +673,8 @@ static enum fc_err locate_feed(void *ctx, const struct fc_replica_row *row)
         theirs ? fc_run_generation(feeds->run, row->feed.generation, theirs) : FC_E_NOMEM;
     if (err == FC_OK)
         fc_docs_and(theirs, feeds->rest);
+    if (err == FC_OK && fc_docs_count(feeds->listed) > 0)
+        err = remove_listed_copies(feeds, &who.certificate->certificate, theirs);
     if (err == FC_OK && fc_docs_count(theirs) > 0)
         err = country_of(feeds->places, place.country, &docs);
     else
@@ -664,9 +697,12 @@ static enum fc_err locate_all(struct fc_search_run *run, struct fc_places *place
         err = locate_provider(run, places, range, rest);
         i += range.count;
     }
-    struct feeds feeds = {run, places, rest};
+    struct feeds feeds = {run, places, rest, fc_docs_create()};
+    if (err == FC_OK)
+        err = feeds.listed ? add_marked(run, FC_ORIGIN_MARK_LISTED, feeds.listed) : FC_E_NOMEM;
     if (err == FC_OK && fc_docs_count(rest) > 0)
         err = fc_replica_rows_each(run->replica, locate_feed, &feeds);
+    fc_docs_destroy(feeds.listed);
     fc_docs_destroy(rest);
     return err;
 }

@@ -7,6 +7,7 @@
 #include "store/derived/rules/verdict.h"
 #include "store/model/description/description.h"
 #include "store/model/description/document.h"
+#include "store/model/description/origin.h"
 #include "store/search/parse/query_types.h"
 #include "store/search/read/card.h"
 
@@ -105,8 +106,11 @@ struct fc_query_hit {
     struct fc_span machine; /* a JSON object with the members of fc_machine_json; may be empty */
     bool has_distance;      /* the query has `near:`, and the entry a site with coordinates */
     uint32_t distance_km;
-    uint32_t more; /* the other matches of its group, if the query collapses */
-    uint32_t doc;  /* its number within this search */
+    enum fc_offer_origin origin;
+    bool is_listed_copy; /* see FC_ORIGIN_MARK_LISTED */
+    struct fc_span list; /* as fc_list_json writes it; empty if the entry is from no list */
+    uint32_t more;       /* the other matches of its group, if the query collapses */
+    uint32_t doc;        /* its number within this search */
     /* Duplicates from other participants; only if the query has `together`. */
     const struct fc_query_origin *others;
     uint32_t other_count;

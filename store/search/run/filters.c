@@ -266,6 +266,8 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
         return fc_run_price_filter(run, term, docs);
     if (fc_query_is_machine(term->field))
         return fc_run_machine_filter(run, term, docs);
+    if (fc_query_is_origin(term->field))
+        return fc_run_origin_filter(run, term, docs);
 
     /* Dates and bounding boxes have no facet, so fc_field_facet returns FC_FACETS for them. */
     const bool is_date_or_bbox = (unsigned)facet == FC_FACETS;

@@ -193,6 +193,8 @@ static void put_facts(struct fc_search_run *run, const struct fc_cached_hit *cac
     struct fc_document_fact *facts = fc_run_take(run, (cached->fact_count + 1) * sizeof *facts);
     for (uint32_t i = 0; facts && i < cached->fact_count; i++) {
         const struct fc_document_fact *fact = &cached->facts[i];
+        if (fact->field == FC_FIELD_ORIGIN || fact->field == FC_FIELD_LIST)
+            continue;
         if (fact->field == FC_FACT_NAMES || !fc_days_have(fact->days, fc_day_of(run->query->now_ms)))
             continue;
         if (fact->field == FC_FIELD_MONTHLY || fact->field == FC_FIELD_MACHINE) {
@@ -294,6 +296,7 @@ struct page { /* hits of one feed often follow one another: what it is, is read 
     struct fc_index_generation of;
     struct fc_feed feed;
     struct fc_participant who;
+    struct fc_origin_marks marks; /* of `who` */
     bool is_member;
 };
 
@@ -302,7 +305,7 @@ static enum fc_err find_country(struct fc_search_run *run, const struct page *pa
 {
     enum fc_err err = fc_run_place_country(run, provider, page->generation, &hit->country);
     hit->country_from = hit->country.len > 0 ? FC_SAID_PROVIDER : FC_SAID_NOWHERE;
-    if (err != FC_OK || hit->country.len > 0 || !page->is_member)
+    if (err != FC_OK || hit->country.len > 0 || !page->is_member || hit->is_listed_copy)
         return err;
     hit->country = fc_run_one_line(run, page->who.certificate->certificate.country);
     hit->country_from = hit->country.len > 0 ? FC_SAID_MEMBER : FC_SAID_NOWHERE;
@@ -334,6 +337,10 @@ static enum fc_err know_feed(struct fc_search_run *run, struct page *page, uint3
     page->is_member =
         err == FC_OK &&
         fc_ledger_participant(run->replica->ledger, &page->of.participant, &page->who) == FC_OK;
+    page->marks.count = 0;
+    if (page->is_member)
+        fc_origin_marks_of_signer(page->who.certificate->certificate.name,
+                                  page->who.certificate->certificate.url, &page->marks);
     page->generation = generation;
     page->part = err == FC_OK ? run : NULL;
     return err;
@@ -355,7 +362,9 @@ static enum fc_err tell(struct fc_search_run *run, const struct fc_index_doc *pl
     bool named = cached->provider_name.data != NULL;
     struct fc_span provider =
         cached->provider.data ? fc_run_keep(run, cached->provider) : (struct fc_span){0};
-    err = find_provider(page->part, page, provider, named, hit);
+    err = fc_run_hit_origin(page->part, cached, &page->marks, hit);
+    if (err == FC_OK)
+        err = find_provider(page->part, page, provider, named, hit);
     if (err == FC_OK && hit->country.len == 0 && hit->kind.len > 0)
         err = find_country(page->part, page, provider, hit);
     /* Looking up the provider may have evicted it from the cache. */

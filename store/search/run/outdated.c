@@ -1,5 +1,6 @@
 /* Finds the offers that cannot be bought as they are listed: those that their document calls
- * retired or unavailable, that have expired, or whose entry is not active. */
+ * retired or unavailable, that have expired, whose entry is not active, or whose price list is
+ * stale. */
 #include "store/index/analyser/filter_values.h"
 #include "store/search/run/priv.h"
 #include "store/util/ascii.h"
@@ -26,6 +27,8 @@ enum fc_err fc_run_outdated(struct fc_search_run *part, const struct fc_docs *am
         err = add_bad_values(part, FC_FACET_LIFECYCLE, docs);
     if (err == FC_OK)
         err = add_bad_values(part, FC_FACET_STATE, docs);
+    if (err == FC_OK)
+        err = fc_run_stale_lists(part, docs);
     fc_docs_and(docs, among);
     return err;
 }

@@ -709,6 +709,45 @@ static void terms_have_a_bound(void **state)
     fc_rdf_destroy(rdf);
 }
 
+/* Returns the compact document, after checking that it has the same statements. Free it. */
+static char *check_compact(const char *turtle)
+{
+    struct fc_rdf *rdf = read_as(FC_RDF_TURTLE, turtle);
+    struct fc_json *json = fc_json_create();
+    struct fc_buf text = {0};
+    fc_json_object(json, NULL);
+    assert_int_equal(fc_rdf_json_compact(json, rdf, fc_rdf_find_iri(rdf, "https://e.example/a")),
+                     FC_OK);
+    fc_json_end(json);
+    assert_int_equal(fc_json_write(json, &text), FC_OK);
+    char *document = (char *)fc_span_dup(fc_buf_span(&text)), *wanted = canonical(rdf);
+    wanted[strlen(wanted) - 1] = '\0';
+    check_same(FC_RDF_JSON_LD, document, wanted);
+    free(wanted);
+    fc_buf_finish(&text);
+    fc_json_destroy(json);
+    fc_rdf_destroy(rdf);
+    return document;
+}
+
+static void compact_documents_lose_nothing(void **state)
+{
+    (void)state;
+    char *document = check_compact(P "e:a d:creator [ d:title 'x' ] .");
+    assert_string_equal(document, "{\"@context\":{\"dct\":\"http://purl.org/dc/terms/\"},\"@graph\":"
+                                  "[{\"@id\":\"https://e.example/a\",\"dct:creator\":"
+                                  "{\"dct:title\":\"x\"}}]}");
+    free(document);
+    static const char *const graphs[] = {
+        P "e:a e:p _:x ; e:q _:x . _:x d:title 'shared' .",
+        P "e:a e:p [] . _:x e:p _:y . _:y e:q _:x . _:z e:p _:z .",
+        P "e:a e:p (1 2 3 4 5 6 7 8 9 10 11 12 13 14 15) .",
+        P "e:a a d:Agent ; d:source <dct:odd>, <foaf:odd> ; e:p [ <dct:odd> 1 ; d:title 'x' ] .",
+    };
+    for (size_t i = 0; i < sizeof graphs / sizeof graphs[0]; i++)
+        free(check_compact(graphs[i]));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -720,6 +759,7 @@ int main(void)
         cmocka_unit_test(blank_nodes_are_named_by_their_place),
         cmocka_unit_test(blank_nodes_that_are_alike),
         cmocka_unit_test(an_iri_like_a_prefix_stays),
+        cmocka_unit_test(compact_documents_lose_nothing),
         cmocka_unit_test(turtle_reads_back),
         cmocka_unit_test(guesses),
         cmocka_unit_test(a_catalogue_taken_apart),

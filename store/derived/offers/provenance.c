@@ -1,0 +1,50 @@
+/* Collects what says who speaks in an offer (store/model/description/origin.h). It is read at each
+ * request and never stored, so that checking a list again touches none of its offers. */
+#include "store/derived/offers/lookup.h"
+#include "store/derived/offers/run.h"
+#include "store/model/description/origin.h"
+
+static enum fc_err read_list_entry(struct fc_replica *replica, const struct fc_hash *participant,
+                                   const struct fc_hash *key_hash, struct fc_buf *out)
+{
+    struct fc_buf storage = {0};
+    struct fc_entry entry;
+    enum fc_err err = fc_replica_entry(replica, participant, key_hash, &storage, &entry);
+    if (err == FC_OK && entry.status == FC_STATUS_ACTIVE &&
+        fc_span_eq(entry.media_type, fc_span_str(FC_LIST_MEDIA_TYPE)))
+        err = fc_replica_content(replica, participant, key_hash, out);
+    fc_buf_finish(&storage);
+    return err;
+}
+
+enum fc_err fc_offer_list_entry(struct fc_replica *replica, const struct fc_hash *participant,
+                                const char *key, struct fc_buf *out)
+{
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    enum fc_err err = read_list_entry(replica, participant, &key_hash, out);
+    if (err == FC_E_MISSING && replica->derived && replica->source)
+        err = read_list_entry(replica->source, participant, &key_hash, out);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+enum fc_err fc_offer_provenance_get(struct fc_replica *replica, const struct fc_hash *participant,
+                                    struct fc_span content, struct fc_offer_extras *out)
+{
+    struct fc_participant who;
+    struct fc_document document = {0};
+    struct fc_buf list_entry = {0};
+    enum fc_err err = FC_OK;
+    fc_buf_clear(&out->provenance);
+    const bool is_member = fc_ledger_participant(replica->ledger, participant, &who) == FC_OK;
+    const struct fc_certificate *certificate =
+        is_member ? &who.certificate->certificate : &(struct fc_certificate){0};
+    if (fc_span_contains(content, FC_LIST_KEY_PREFIX) &&
+        fc_document_index_cached(NULL, content, NULL, &document, NULL, NULL) == FC_OK &&
+        document.about.list)
+        err = fc_offer_list_entry(replica, participant, document.about.list, &list_entry);
+    fc_provenance_pack(&out->provenance, certificate->name, certificate->url,
+                       fc_buf_span(&list_entry));
+    fc_document_finish(&document);
+    fc_buf_finish(&list_entry);
+    return err == FC_OK ? fc_buf_check(&out->provenance) : err;
+}

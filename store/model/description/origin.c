@@ -1,0 +1,179 @@
+#include "store/model/description/origin.h"
+
+#include "store/util/ascii.h"
+#include "store/util/json/json.h"
+#include "store/util/pack.h"
+#include "store/util/quick_hash.h"
+#include "store/util/text/words.h"
+
+const char *fc_offer_origin_name(enum fc_offer_origin origin)
+{
+    static const char *const names[] = {[FC_OFFER_OWN] = "own", [FC_OFFER_COPY] = "copy"};
+    return names[origin];
+}
+
+/* -- marks ------------------------------------------------------------------------------------- */
+
+enum { SEED_NAME = 1, SEED_DOMAIN, SEED_IRI, DOMAIN_BYTES_MAX = 255 };
+
+static bool has_mark(const struct fc_origin_marks *marks, uint64_t mark)
+{
+    for (uint32_t i = 0; i < marks->count; i++)
+        if (marks->items[i] == mark)
+            return true;
+    return false;
+}
+
+static void add_mark(struct fc_origin_marks *marks, uint64_t seed, struct fc_span text)
+{
+    const uint64_t mark = fc_quick_hash(seed, text);
+    if (text.len > 0 && marks->count < FC_ORIGIN_MARKS_MAX && !has_mark(marks, mark))
+        marks->items[marks->count++] = mark;
+}
+
+static void add_name(struct fc_origin_marks *marks, struct fc_span name)
+{
+    char folded[FC_TEXT_BYTES_MAX];
+    add_mark(marks, SEED_NAME, fc_span(folded, fc_fold(name, folded, sizeof folded)));
+}
+
+/* An IRI without a host, such as a did:key, stands for itself. */
+static void add_iri(struct fc_origin_marks *marks, struct fc_span iri, bool with_parent_domains)
+{
+    uint8_t lower[DOMAIN_BYTES_MAX];
+    const struct fc_span host = fc_url_host(iri);
+    if (host.len == 0 && fc_span_begins(iri, fc_span_str("did:")))
+        add_mark(marks, SEED_IRI, iri);
+    if (host.len == 0 || host.len > sizeof lower)
+        return;
+    for (size_t i = 0; i < host.len; i++)
+        lower[i] =
+            fc_ascii_upper(host.data[i]) ? (uint8_t)(host.data[i] - 'A' + 'a') : host.data[i];
+    struct fc_span domain = fc_span(lower, host.len);
+    do {
+        add_mark(marks, SEED_DOMAIN, domain);
+        (void)fc_span_take(&domain, '.');
+    } while (with_parent_domains && domain.len > 0 && memchr(domain.data, '.', domain.len));
+}
+
+static void marks_of_agent(const struct fc_desc_agent *agent, struct fc_origin_marks *out)
+{
+    out->count = 0;
+    if (agent->iri)
+        add_iri(out, fc_span_str(agent->iri), true);
+    for (uint32_t i = 0; i < agent->names.count; i++)
+        add_name(out, fc_span_str(agent->names.items[i].text));
+}
+
+void fc_origin_marks_of_offer(const struct fc_document *document, struct fc_origin_marks *out)
+{
+    const struct fc_desc_agents providers = document->about.providers;
+    out->count = 0;
+    out->names_provider = false;
+    if (!document->kind || !fc_document_is_offer(fc_span_str(document->kind)))
+        return;
+    out->names_provider = providers.count > 0;
+    if (providers.count > 0)
+        marks_of_agent(providers.items, out);
+    if (providers.count == 0 && document->issuer)
+        add_iri(out, fc_span_str(document->issuer), true);
+    if (providers.count == 0 && document->key)
+        add_iri(out, fc_span_str(document->key), true);
+
+    for (uint32_t i = 1; i < providers.count && out->count > 0; i++) {
+        struct fc_origin_marks other;
+        uint32_t kept = 0;
+        marks_of_agent(&providers.items[i], &other);
+        for (uint32_t k = 0; k < out->count; k++)
+            if (has_mark(&other, out->items[k]))
+                out->items[kept++] = out->items[k];
+        out->count = kept;
+    }
+    const bool is_listed = document->about.variant_of || document->about.list ||
+                           fc_span_begins(fc_span_str(document->key ? document->key : ""),
+                                          fc_span_str(FC_LIST_KEY_PREFIX));
+    if (is_listed && out->names_provider && out->count < FC_ORIGIN_MARKS_MAX)
+        out->items[out->count++] = FC_ORIGIN_MARK_LISTED;
+}
+
+void fc_origin_marks_to_text(const struct fc_origin_marks *marks, char out[FC_ORIGIN_TEXT_BYTES])
+{
+    out[0] = marks->names_provider ? '+' : '-';
+    fc_hex((const uint8_t *)marks->items, marks->count * sizeof marks->items[0], out + 1);
+}
+
+void fc_origin_marks_from_text(const char *text, struct fc_origin_marks *out)
+{
+    const size_t count = strlen(text + 1) / (2 * sizeof out->items[0]);
+    out->names_provider = text[0] == '+';
+    out->count = count <= FC_ORIGIN_MARKS_MAX && fc_unhex(text + 1, (uint8_t *)out->items,
+                                                          count * sizeof out->items[0]) == FC_OK
+                     ? (uint32_t)count
+                     : 0;
+}
+
+void fc_origin_marks_of_signer(struct fc_span name, struct fc_span url, struct fc_origin_marks *out)
+{
+    out->count = 0;
+    add_name(out, name);
+    add_iri(out, url, false);
+}
+
+enum fc_offer_origin fc_offer_origin(const struct fc_origin_marks *offer,
+                                     const struct fc_origin_marks *signer)
+{
+    for (uint32_t i = 0; i < signer->count; i++)
+        if (has_mark(offer, signer->items[i]))
+            return FC_OFFER_OWN;
+    return offer->names_provider ? FC_OFFER_COPY : FC_OFFER_UNATTRIBUTED;
+}
+
+bool fc_origin_is_listed_copy(const struct fc_origin_marks *offer,
+                              const struct fc_origin_marks *signer)
+{
+    return has_mark(offer, FC_ORIGIN_MARK_LISTED) &&
+           fc_offer_origin(offer, signer) == FC_OFFER_COPY;
+}
+
+/* -- provenance -------------------------------------------------------------------------------- */
+
+void fc_provenance_pack(struct fc_buf *out, struct fc_span signer_name, struct fc_span signer_url,
+                        struct fc_span list_entry)
+{
+    const struct fc_span fields[] = {signer_name, signer_url, list_entry};
+    fc_pack_array(out, sizeof fields / sizeof fields[0]);
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+        fc_pack_bin(out, fields[i].len > 0 ? fields[i] : fc_span("", 0));
+}
+
+void fc_provenance_describe(struct fc_document *document, struct fc_span packed)
+{
+    struct fc_unpack in;
+    struct fc_origin_marks offer, signer;
+    fc_unpack_init(&in, packed);
+    (void)fc_unpack_array(&in, 3, 3);
+    const struct fc_span name = fc_unpack_bin(&in, packed.len),
+                         url = fc_unpack_bin(&in, packed.len),
+                         list_entry = fc_unpack_bin(&in, packed.len);
+    struct fc_provenance *provenance =
+        in.err == FC_OK ? fc_arena_alloc(&document->arena, sizeof *provenance) : NULL;
+    if (!provenance)
+        return;
+    fc_origin_marks_of_offer(document, &offer);
+    fc_origin_marks_of_signer(name, url, &signer);
+    provenance->origin = fc_offer_origin(&offer, &signer);
+    provenance->signer = name.len > 0 ? fc_arena_copy(&document->arena, name) : NULL;
+    (void)fc_list_entry_read(list_entry, &provenance->list);
+    document->about.provenance = provenance;
+}
+
+void fc_list_json(struct fc_json *json, const char *key, const struct fc_list_entry *list,
+                  enum fc_list_state state)
+{
+    fc_json_object(json, key);
+    fc_json_text(json, "url", list->url[0] ? list->url : NULL);
+    fc_json_time(json, "checked", list->check.checked_ms);
+    fc_json_bool(json, "imported", list->check.is_import);
+    fc_json_bool(json, "stale", state == FC_LIST_STALE);
+    fc_json_end(json);
+}

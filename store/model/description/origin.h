@@ -1,0 +1,66 @@
+/* Who speaks in an offer: its provider, or a member that has copied it. An offer is its signer's
+ * own if every provider in it has the signer's name, or an IRI in the signer's domain. Registers
+ * ask the same (store/derived/offers/attest_register.c).
+ *
+ * An offer is indexed without its signer's certificate, which may change. So both sides are reduced
+ * to "marks", hashes of names and domains, and an offer is its signer's own if they share one. */
+#ifndef FC_STORE_MODEL_DESCRIPTION_ORIGIN_H
+#define FC_STORE_MODEL_DESCRIPTION_ORIGIN_H
+
+#include "store/model/description/document.h"
+#include "store/model/description/list_entry.h"
+
+enum fc_offer_origin { FC_OFFER_UNATTRIBUTED, FC_OFFER_OWN, FC_OFFER_COPY };
+
+const char *fc_offer_origin_name(enum fc_offer_origin origin); /* "own", "copy" or NULL */
+
+enum { FC_ORIGIN_MARKS_MAX = 32 };
+
+/* The mark of a size, or of an offer from a price list. No signer has it. A copy with this mark
+ * does not take its signer's country, which says nothing about a cloud abroad. */
+enum { FC_ORIGIN_MARK_LISTED = 1 };
+
+struct fc_origin_marks {
+    bool names_provider;
+    uint32_t count;
+    uint64_t items[FC_ORIGIN_MARKS_MAX];
+};
+
+/* An offer that names no provider has the marks of its issuer and its key. */
+void fc_origin_marks_of_offer(const struct fc_document *document, struct fc_origin_marks *out);
+
+/* An offer's marks as text, in which a search keeps them among its facts. */
+enum { FC_ORIGIN_TEXT_BYTES = 2 + (16 * FC_ORIGIN_MARKS_MAX) };
+void fc_origin_marks_to_text(const struct fc_origin_marks *marks, char out[FC_ORIGIN_TEXT_BYTES]);
+void fc_origin_marks_from_text(const char *text, struct fc_origin_marks *out);
+
+/* `name` and `url` are those in the signer's certificate. */
+void fc_origin_marks_of_signer(struct fc_span name, struct fc_span url,
+                               struct fc_origin_marks *out);
+
+enum fc_offer_origin fc_offer_origin(const struct fc_origin_marks *offer,
+                                     const struct fc_origin_marks *signer);
+
+bool fc_origin_is_listed_copy(const struct fc_origin_marks *offer,
+                              const struct fc_origin_marks *signer);
+
+/* Appends what a description needs to say who speaks, for struct fc_document_extras. `list_entry`
+ * is the content of the list entry that the offer names, or empty. */
+void fc_provenance_pack(struct fc_buf *out, struct fc_span signer_name, struct fc_span signer_url,
+                        struct fc_span list_entry);
+
+/* Sets `document->about.provenance` from that. */
+void fc_provenance_describe(struct fc_document *document, struct fc_span packed);
+
+struct fc_provenance {
+    enum fc_offer_origin origin;
+    const char *signer;        /* its name */
+    struct fc_list_entry list; /* all zero if the offer names none, or it is missing */
+};
+
+/* Writes a list's URL, date and state as an object. */
+struct fc_json;
+void fc_list_json(struct fc_json *json, const char *key, const struct fc_list_entry *list,
+                  enum fc_list_state state);
+
+#endif
