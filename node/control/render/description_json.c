@@ -9,6 +9,7 @@
 #include "node/control/render/price_json.h"
 #include "store/model/codes/schemes.h"
 #include "store/model/description/machine_json.h"
+#include "store/model/description/origin.h"
 
 struct writer {
     struct fc_json *json;
@@ -324,6 +325,11 @@ static void put_terms(const struct writer *writer, const struct fc_description *
     put_text(writer, "offer_id", about->offer_id);
     fc_prices_json(writer->json, about, writer->files->now_ms);
     fc_machine_json(writer->json, about, false);
+    if (about->provenance)
+        put_text(writer, "origin", fc_offer_origin_name(about->provenance->origin));
+    if (about->provenance && about->list)
+        fc_list_json(writer->json, "list", &about->provenance->list,
+                     fc_list_state(about->provenance->list.check, writer->files->now_ms, NULL));
     put_flag(writer, "free", about->free);
     put_flag(writer, "personal_data", about->personal_data);
     put_certificates(writer, about);

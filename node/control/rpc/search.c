@@ -37,7 +37,7 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
     bool costs = level >= FC_ASK_COSTS;
     bool opened = checked || (explained && hit->view > 0);
     bool judged = opened || (explained && hit->verdict != FC_VERDICT_NONE);
-    fc_pack_array(out, standing ? 22 + explained + judged + opened + 4 * checked + 4 * costs : 18);
+    fc_pack_array(out, standing ? 22 + explained + judged + opened + 4 * checked + 6 * costs : 18);
     fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
     fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
     fc_pack_str(out, hit->key);
@@ -88,6 +88,8 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
         fc_pack_str(out, hit->machine);
         fc_pack_uint(out, hit->has_distance ? 1 + (uint64_t)hit->distance_km : 0);
         fc_pack_uint(out, hit->more);
+        fc_pack_uint(out, hit->origin);
+        fc_pack_str(out, hit->list);
     }
 }
 

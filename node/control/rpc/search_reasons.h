@@ -14,10 +14,10 @@ enum fc_ask_level {
      * this level, the client also knows that it supports prices with units, and the facets numbered
      * 19 and higher in fc_facets. */
     FC_ASK_CHECKED,
-    /* Also each hit's monthly cost, attributes, distance and group, and the number of offers in
-     * other currencies. The node knows the filters and orders by these. Two more arguments follow
-     * the level: an enum fc_collapse, and the names of the attributes to count. Their counts follow
-     * the facets', with a name after the number 0. */
+    /* Also each hit's monthly cost, attributes, distance, group, origin and list, and the number of
+     * offers in other currencies. The node knows the filters and orders by these. Two more
+     * arguments follow the level: an enum fc_collapse, and the names of the attributes to count.
+     * Their counts follow the facets', with a name after the number 0. */
     FC_ASK_COSTS,
 };
 

@@ -125,8 +125,8 @@ enum {
     X(ISSUERS, issuers, 72, false)              /* [] -> [state, the issuers that count, written   \
                                                    as a section] */                                \
     X(PENDING_OFFERS, pending_offers, 73, false) /* [] -> [about how many wait for a batch] */     \
-    X(EXTRAS, extras, 74, false)                /* [participant, H(key)] -> [supplement,           \
-                                                   attestations] */                                \
+    X(EXTRAS, extras, 74, false)                /* [participant, H(key), 1?] -> [supplement,       \
+                                                   attestations, provenance?] */                        \
     X(LABELS, labels, 75, false)                /* [participant, source, position] -> [[[key or    \
                                                    "", attestations]...], more, source, position] */ \
     X(LABEL_ALERTS, label_alerts, 76, false)    /* [participants (none: the local ones),           \

@@ -94,7 +94,9 @@ static void load_document(struct entry_page *self)
     if (fc_replica_content(self->entry_replica, &self->participant, &self->key_hash,
                            &self->content) != FC_OK ||
         fc_offer_extras_get(self->entry_replica, &self->participant, &self->key_hash,
-                            &self->extras) != FC_OK)
+                            &self->extras) != FC_OK ||
+        fc_offer_provenance_get(self->entry_replica, &self->participant,
+                                fc_buf_span(&self->content), &self->extras) != FC_OK)
         return;
     const struct fc_document_extras extras = fc_offer_extras_view(&self->extras);
     if (fc_document_describe_with(fc_buf_span(&self->content), &extras, &self->document) != FC_OK)

@@ -81,7 +81,9 @@ void fc_page_machine(struct fc_html_page *page, const struct fc_query_hit *hit,
     fc_page_card_certificates(page, &rows->rows);
     for (uint32_t i = 0; i < rows->rows.count; i++) {
         const struct fc_row *row = &rows->rows.list[i];
-        for (uint32_t k = 0; strcmp(row->name, "jurisdiction") == 0 && k < row->card.count; k++)
+        const bool is_shown =
+            strcmp(row->name, "jurisdiction") == 0 || strcmp(row->name, "origin") == 0;
+        for (uint32_t k = 0; is_shown && k < row->card.count; k++)
             fc_markup(&page->main, NULL, "<span class=\"note\">%s</span> ", row->card.items[k]);
     }
     fc_markup(&page->main, NULL, "</td></tr>\n");

@@ -57,6 +57,7 @@ static const struct fc_mcp_argument search_arguments[] = {
     FC_FILTER_DATE_TABLE(DATE)
     FC_FILTER_COST_TABLE(RANGE)
     FC_FILTER_MACHINE_TABLE(RANGE)
+    FC_FILTER_ORIGIN_TABLE(RANGE)
     /* clang-format on */
     {.name = "bbox",
      .description = "Filter by area: `west,south,east,north` in degrees.",
@@ -110,6 +111,9 @@ static const struct fc_mcp_field hit_fields[] = {
      .description = "Its size and the like, by the names of their filters."},
     {"distance_km", FC_MCP_NUMBER},
     {"more", FC_MCP_NUMBER},
+    {"origin", FC_MCP_TEXT, .description = "own if its provider has signed it, or else copy."},
+    {"list", FC_MCP_OBJECT,
+     .description = "The price list that it is from, and whether that is stale."},
     {"monthly", FC_MCP_OBJECT,
      .description = "What a month of continuous use costs. Compare this, not `price`, and tell the "
                     "user what it assumes and excludes."},

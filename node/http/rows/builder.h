@@ -83,6 +83,10 @@ void fc_row_variant_of(struct fc_row_builder *builder);
 void fc_row_machine_cells(struct fc_row_builder *builder,
                           struct fc_row_item cells[FC_MACHINE_COLUMNS]);
 
+/* origin_rows.c */
+void fc_row_origin(struct fc_row_builder *builder);
+struct fc_row_item fc_row_origin_item(struct fc_row_builder *builder); /* adds nothing */
+
 /* price_rows.c */
 void fc_row_price(struct fc_row_builder *builder);
 void fc_row_monthly(struct fc_row_builder *builder);

@@ -393,6 +393,7 @@ static const struct definition definitions[] = {
     {"not_understood", FC_ROW_LINES, fc_row_not_understood, .command_label = "unclear"},
     {"category", FC_ROW_LIST, fc_row_categories, .on_card = true, .command_label = "categories"},
     {"exit", FC_ROW_LINES, fc_row_exit_terms, .on_card = true, .command_label = "exit"},
+    {"origin", FC_ROW_LINES, fc_row_origin, .on_card = true, .command_label = "source"},
     {"audience", FC_ROW_LIST, VALUES(audiences, NAME)},
     {"terms", FC_ROW_LINES, STRINGS(terms)},
     {"conditions", FC_ROW_LINES, fill_conditions, .command_label = "conditions"},
@@ -443,17 +444,9 @@ enum { DEFINITION_COUNT = sizeof definitions / sizeof definitions[0] };
  * needs. */
 static const char *const *key_fact_names(const struct fc_description *description)
 {
-    static const char *const service[] = {"lifecycle",
-                                          "price",
-                                          "monthly",
-                                          "locations",
-                                          "jurisdiction",
-                                          "labels",
-                                          "provider_attested",
-                                          "not_counted",
-                                          "not_understood",
-                                          "flavours",
-                                          NULL};
+    static const char *const service[] = {
+        "lifecycle",         "price",       "monthly",        "locations", "jurisdiction", "labels",
+        "provider_attested", "not_counted", "not_understood", "origin",    "flavours",     NULL};
     static const char *const licensed[] = {"lifecycle", "license",   "access_rights", "modified",
                                            "published", "frequency", "period",        "coverage",
                                            "price",     NULL};

@@ -131,4 +131,6 @@ void fc_row_machine_cells(struct fc_row_builder *builder,
     cells[FC_MACHINE_GPU] = gpu_cell(builder);
     cells[FC_MACHINE_SITE] = site_cell(builder);
     cells[FC_MACHINE_MONTHLY] = fc_row_monthly_cell(builder);
+    if (!cells[FC_MACHINE_MONTHLY].warning)
+        cells[FC_MACHINE_MONTHLY].warning = fc_row_origin_item(builder).warning;
 }

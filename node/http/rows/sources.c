@@ -75,6 +75,9 @@ enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc
     enum fc_err err = fc_replica_content(replica, &hit->participant, &hit->key_hash, &out->content);
     if (err == FC_OK)
         err = fc_offer_extras_get(replica, &hit->participant, &hit->key_hash, &out->extras);
+    if (err == FC_OK)
+        err = fc_offer_provenance_get(replica, &hit->participant, fc_buf_span(&out->content),
+                                      &out->extras);
     const struct fc_document_extras extras = fc_offer_extras_view(&out->extras);
     /* Parse the document and extract its description, `about`. */
     if (err == FC_OK)

@@ -251,7 +251,8 @@ bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *qu
     if (!read_values(&reader, "place_name", FC_QUERY_PLACE, false))
         return false;
 
-    return read_costs(&reader) && read_machine(&reader) && read_range(&reader, FC_QUERY_BBOX) &&
+    return read_costs(&reader) && read_machine(&reader) && read_range(&reader, FC_QUERY_ORIGIN) &&
+           read_range(&reader, FC_QUERY_LIST) && read_range(&reader, FC_QUERY_BBOX) &&
            read_dates(&reader, FC_QUERY_MODIFIED) && read_dates(&reader, FC_QUERY_ISSUED) &&
            read_dates(&reader, FC_QUERY_TIME);
 }

@@ -16,6 +16,7 @@
 #define FC_SEARCH_FILTER_NAMES                                                                     \
     FC_FACET_TABLE(FC_FACET_NAME)                                                                  \
     FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES)                                                     \
+    FC_FILTER_ORIGIN_TABLE(FC_FACET_NAME)                                                          \
     FC_FILTER_COST_TABLE(FC_FACET_NAME)                                                            \
     FC_FILTER_MACHINE_TABLE(FC_FACET_NAME)                                                         \
     FC_ATTRIBUTE_TABLE(FC_SEARCH_BOUND_NAMES)                                                      \

@@ -230,6 +230,10 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     if (hit->monthly.len > 0)
         fc_json_made(json, "monthly", hit->monthly);
     put_machine(json, hit);
+    if (hit->origin != FC_OFFER_UNATTRIBUTED)
+        fc_json_text(json, "origin", fc_offer_origin_name(hit->origin));
+    if (hit->list.len > 0)
+        fc_json_made(json, "list", hit->list);
     if (hit->attestations.len > 0)
         fc_attestations_packed_json(json, hit->attestations, check->now_ms);
     fc_warnings_json(json, check->warnings);

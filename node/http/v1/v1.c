@@ -115,7 +115,8 @@ static void about_json(struct fc_json *json, struct fc_replica *replica, struct 
                 fc_replica_content(from, &message->participant, &message->entry.key_hash,
                                    &content) == FC_OK &&
                 fc_offer_extras_get(from, &message->participant, &message->entry.key_hash,
-                                    &extras) == FC_OK;
+                                    &extras) == FC_OK &&
+                fc_offer_provenance_get(from, &message->participant, fc_buf_span(&content), &extras) == FC_OK;
     const struct fc_files files = {.key = message->entry.key,
                                    .content = fc_buf_span(&content),
                                    .extras = fc_offer_extras_view(&extras),

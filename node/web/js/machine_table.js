@@ -57,6 +57,7 @@ export function machineRow(hit, narrow) {
       verdictBadge(hit.conforms),
       certificates.length > 0 && h("ul", { class: "certificates" }, certificates),
       rowNamed(hit.rows, "jurisdiction")?.card?.map((text) => [h("span", { class: "note" }, text), " "]),
+      hit.origin === "copy" && h("span", { class: "note" }, t("origin.copied", { name: hit.participant_name ?? "" })),
     ),
     h("td", { class: "choose" }, compareButton(hit, name)),
   );
