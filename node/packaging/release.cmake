@@ -22,4 +22,5 @@ execute_process(COMMAND ${CMAKE_CURRENT_LIST_DIR}/library-packages ", \${Package
                         ${CPACK_FEDCAT_NODE_LAZY_LIBRARIES}
                 OUTPUT_VARIABLE lazy_packages COMMAND_ERROR_IS_FATAL ANY)
 string(REGEX REPLACE "-[^- ]*\\)" ")" lazy_packages "${lazy_packages}")
-string(APPEND CPACK_DEBIAN_NODE_PACKAGE_DEPENDS "${lazy_packages}")
+# The node runs jq to read price lists.
+string(APPEND CPACK_DEBIAN_NODE_PACKAGE_DEPENDS "${lazy_packages}, jq (>= 1.6)")

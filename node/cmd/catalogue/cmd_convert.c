@@ -5,11 +5,13 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/cmd/catalogue/ingest/saved_list.h"
 #include "node/control/cli/cli.h"
 #include "node/formats/convert/schema_org_documents.h"
 #include "node/formats/input/archive.h"
 #include "node/formats/input/catalogue_file.h"
 #include "node/formats/input/failure_cause.h"
+#include "node/ingest/crawl/newest.h"
 #include "store/model/document/text.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/canon.h"
@@ -18,6 +20,7 @@
 #include "store/rdf/graph/strict.h"
 #include "store/rdf/parse/nquads_stream.h"
 #include "store/rdf/write/write.h"
+#include "store/util/ascii.h"
 #include "store/util/os/file.h"
 #include "store/util/os/spill.h"
 
@@ -44,6 +47,7 @@ struct input {
     enum output_format output_format; /* 0 if --to was not given */
     bool strict;
     uint64_t max_steps;
+    struct fc_list_options list;
 };
 
 static const struct fc_option options[] = {
@@ -54,6 +58,7 @@ static const struct fc_option options[] = {
     {"to", 0, "turtle|ntriples|nquads|trig|jsonld|rdfxml|canonical",
      "Output format (default: turtle, or trig if there are named graphs)", FC_TEXT(to)},
     {"base", 0, "IRI", "Base for relative IRIs in the input", FC_TEXT(base)},
+    FC_LIST_MAP_OPTION,
     {"strict", 0, NULL, "Write nothing if any value would have to be repaired or omitted",
      FC_FLAG(strict)},
     {"max-steps", 0, "N",
@@ -94,8 +99,10 @@ struct conversion {
     struct fc_catalogue catalogue;
     struct fc_rdf_diagnostics diagnostics;
     struct fc_error error;
-    bool wrote_statements; /* the output is not empty */
-    bool write_failed;     /* the error occurred while writing */
+    struct fc_saved_list saved;
+    enum fc_exit list_status; /* not FC_EXIT_OK once a price list's error has been printed */
+    bool wrote_statements;    /* the output is not empty */
+    bool write_failed;        /* the error occurred while writing */
 };
 
 static enum fc_err write_turtle(FILE *out, struct fc_rdf *rdf, bool has_graphs)
@@ -274,10 +281,64 @@ static bool is_catalogue_file(const struct input *input, struct fc_span prefix)
            !fc_croissant_converter.is(prefix);
 }
 
+/* JSON-LD stays as it is, even if it is a list of offers. */
+static bool may_be_price_list(const struct input *input, struct fc_span prefix)
+{
+    const struct fc_span text = fc_ascii_strip(prefix);
+    return input->list.map ||
+           (!input->from && text.len > 0 && memchr("{[", text.data[0], 2) &&
+            !fc_span_contains(text, "\"@context\"") && !is_catalogue_file(input, prefix));
+}
+
+static enum fc_err add_offer(void *ctx, const char *key, struct fc_span document)
+{
+    struct conversion *conversion = ctx;
+    (void)key;
+    return fc_catalogue_add(&conversion->catalogue, conversion->input->path, FC_RDF_JSON_LD,
+                            document, NULL, &conversion->error);
+}
+
+/* Reads the rest of the file into `prefix`, and converts it if a mapping is for it. */
+static enum fc_err convert_price_list(struct conversion *conversion)
+{
+    struct fc_saved_list *saved = &conversion->saved;
+    struct fc_cli *cli = conversion->cli;
+    char chunk[64 * 1024];
+    size_t len;
+    while (conversion->prefix.len <= (size_t)4 * FC_LIST_INPUT_BYTES_MAX &&
+           (len = fread(chunk, 1, sizeof chunk, conversion->in)) > 0)
+        fc_buf_append(&conversion->prefix, chunk, len);
+    saved->list.settings.base = conversion->input->base;
+    enum fc_exit status =
+        fc_list_options_apply(cli, &conversion->input->list, &saved->file, &saved->list.settings);
+    if (status == FC_EXIT_OK)
+        status = fc_saved_list_add(cli, saved, conversion->input->path,
+                                   fc_buf_span(&conversion->prefix));
+    if (status == FC_EXIT_OK && !saved->list.settings.mapping)
+        return FC_E_MISSING;
+    if (status == FC_EXIT_OK)
+        status = fc_saved_list_convert(cli, saved, true);
+    conversion->list_status = status;
+    if (status != FC_EXIT_OK)
+        return FC_OK;
+    fc_saved_list_print(cli, saved);
+    if (saved->list.failed > 0)
+        conversion->list_status = conversion->input->strict ? FC_EXIT_FAILED : FC_EXIT_PARTLY;
+    const enum fc_err err = fc_newest_each(saved->documents, conversion, add_offer);
+    return err == FC_OK && conversion->list_status != FC_EXIT_FAILED
+               ? write_piece(conversion, conversion->catalogue.rdf)
+               : err;
+}
+
 static enum fc_err convert(struct conversion *conversion)
 {
     const struct input *input = conversion->input;
     enum fc_err err = read_prefix(conversion);
+    if (err == FC_OK && may_be_price_list(input, fc_buf_span(&conversion->prefix))) {
+        const enum fc_err list_err = convert_price_list(conversion);
+        if (list_err != FC_E_MISSING)
+            return list_err;
+    }
     struct fc_span prefix = fc_buf_span(&conversion->prefix);
     if (err == FC_OK && is_catalogue_file(input, prefix))
         return convert_catalogue(conversion);
@@ -398,6 +459,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     }
 
     status = report_result(&conversion, err);
+    status = status == FC_EXIT_OK ? conversion.list_status : status;
+    fc_saved_list_finish(&conversion.saved);
     if (conversion.in && !is_stdin)
         (void)fclose(conversion.in);
     fc_buf_finish(&conversion.prefix);

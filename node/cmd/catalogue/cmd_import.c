@@ -7,6 +7,7 @@
 #include "node/cmd/catalogue/ingest/import_report.h"
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/ingest/rules_check.h"
+#include "node/cmd/catalogue/ingest/saved_list.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/key_report.h"
 #include "node/control/cli/mistyped_option.h"
@@ -37,6 +38,8 @@ struct input {
     bool template;
     const char *dates, *decimal;
     struct fc_sheet_options sheet;
+    struct fc_list_options list;
+    const char *from;
 };
 
 struct work {
@@ -47,6 +50,7 @@ struct work {
     struct fc_spill_text *sheet_texts; /* of the files, if they are spreadsheets */
     struct fc_sheet_file *sheets;
     size_t sheet_count;
+    struct fc_saved_list saved; /* if the files are a price list */
     bool has_text; /* one of the files is not empty */
 };
 
@@ -55,7 +59,7 @@ static const struct fc_option options[] = {
      "Input format, also iso19139, datacite, oai_dc, ogc-records, ckan, datajson, croissant, html "
      "or sheet (default: detected from the file's name or content)",
      FC_TEXT(format)},
-    {"base", 0, "IRI", "Base for relative IRIs in the input, and for the IDs in a spreadsheet",
+    {"base", 0, "IRI", "Base for relative IRIs in the input, and for the IDs in a spreadsheet or price list",
      FC_TEXT(base)},
     {"prefix", 0, "IRI",
      "Only keys with this prefix belong to this catalogue; use it to import several into one feed",
@@ -72,7 +76,7 @@ static const struct fc_option options[] = {
     {"dry-run", 0, NULL, "Only show what would be done", FC_FLAG(dry_run)},
     {"force", 0, NULL,
      "Import the rows of an exported spreadsheet even if their offers were changed or deleted "
-     "after the export",
+     "after the export; or replace another price list's entries",
      FC_FLAG(sheet.force)},
     {"template", 0, NULL, "Write an empty spreadsheet to FILE (.csv or .xlsx) instead of importing",
      FC_FLAG(template)},
@@ -86,6 +90,8 @@ static const struct fc_option options[] = {
      FC_TEXT(dates)},
     {"decimal", 0, "point|comma", "Decimal separator of the numbers in a spreadsheet",
      FC_TEXT(decimal)},
+    FC_LIST_OPTIONS,
+    {"from", 0, "URL", "Tell buyers that a price list was saved from this URL", FC_TEXT(from)},
     FC_AUDIENCE_OPTIONS,
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENTS(paths, path_count, "missing argument: a file, or - for standard input"),
@@ -124,6 +130,12 @@ static void check(struct argp_state *state)
     if (input->base && !fc_iri_ok(input->base))
         argp_error(state, "invalid --base %s: expected a URL such as https://data.example/catalog",
                    input->base);
+    fc_list_options_check(state, &input->list);
+    if (input->from && (!fc_url_is_web(fc_span_str(input->from)) || !fc_iri_ok(input->from) ||
+                        strlen(input->from) >= FC_URL_BYTES || fc_url_split(fc_span_str(input->from)).user.data))
+        argp_error(state, "--from must be an http or https URL without a password");
+    if (input->list.map && input->format)
+        argp_error(state, "--map and --format are mutually exclusive");
     input->limited = input->limit != NULL;
     if (input->limit &&
         fc_number_share(input->limit, &input->deletes_max, &input->percent) != FC_OK)
@@ -211,6 +223,18 @@ static enum fc_exit keep_sheet(struct work *work, const struct input *input, con
     return FC_EXIT_OK;
 }
 
+static enum fc_exit convert_list(struct work *work, const struct input *input)
+{
+    if (!input->dry_run && !input->audience.group)
+        fc_saved_list_use_cache(work->cli, &work->saved);
+    const enum fc_exit status = fc_saved_list_convert(work->cli, &work->saved, fc_audience_is_set(&input->audience));
+    if (status != FC_EXIT_OK || !input->strict || work->saved.list.failed == 0)
+        return status;
+    fc_saved_list_print(work->cli, &work->saved);
+    fc_cli_warn(work->cli, "nothing was imported; fix the input or omit --strict");
+    return FC_EXIT_USAGE;
+}
+
 /* All files into one graph: they are the pages of one catalogue. */
 static enum fc_exit read_catalogue(struct work *work, const struct input *input)
 {
@@ -221,11 +245,20 @@ static enum fc_exit read_catalogue(struct work *work, const struct input *input)
         enum fc_err err = fc_spill_text_load(&text, input->paths[i]);
         if (err != FC_OK)
             status = fail_to_load(cli, input->paths[i], err);
-        else if (is_sheet(input, input->paths[i], fc_spill_text_span(&text)))
-            status = keep_sheet(work, input, input->paths[i], &text);
-        else
-            status = parse_bytes(work, input, input->paths[i], fc_spill_text_span(&text));
+        else if (!input->format && (i == 0 || work->saved.path))
+            status = fc_saved_list_add(cli, &work->saved, input->paths[i], fc_spill_text_span(&text));
+        if (status == FC_EXIT_OK && !work->saved.path)
+            status = is_sheet(input, input->paths[i], fc_spill_text_span(&text))
+                         ? keep_sheet(work, input, input->paths[i], &text)
+                         : parse_bytes(work, input, input->paths[i], fc_spill_text_span(&text));
         fc_spill_text_finish(&text);
+    }
+    if (status == FC_EXIT_OK && work->saved.path)
+        return convert_list(work, input);
+    if (status == FC_EXIT_OK && (input->from || fc_list_options_given(&input->list))) {
+        fc_cli_warn(cli, "%s is no price list, so --from, --service and --max-age do not apply: omit them, "
+                    "or name its mapping with --map", input->paths[0]);
+        return FC_EXIT_USAGE;
     }
     if (status == FC_EXIT_OK && work->sheets && work->sheet_count < (size_t)input->path_count) {
         fc_cli_warn(cli, "%s is a spreadsheet: import it separately from other catalogues",
@@ -302,6 +335,8 @@ static enum fc_exit keep_dkan_keys(struct work *work)
 static enum fc_exit set_audience(struct work *work, const struct input *input)
 {
     struct fc_cli *cli = work->cli;
+    if (work->saved.path) /* its import does this */
+        return FC_EXIT_OK;
     if (input->audience.group || input->audience.is_public || work->sheets)
         return fc_audience_apply(cli, &work->publisher, &input->audience);
     work->publisher.audience.otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
@@ -335,6 +370,8 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
         .ctx = work,
         .fault = keep_fault,
     };
+    if (work->saved.path)
+        return fc_saved_list_import(work->cli, &work->saved, harvest, &input->audience, input->sheet.force);
     if (work->sheets)
         return fc_sheet_import_print(work->cli,
                                      (struct fc_sheet_import){.plan = &harvest,
@@ -392,6 +429,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     work.catalogue.contexts.folder = folder;
     work.catalogue.strict = input.strict;
     work.catalogue.audience_stated = fc_audience_is_set(&input.audience);
+    work.saved.list.settings = (struct fc_list_settings){.base = input.sheet.base, .url = input.from};
+    if (status == FC_EXIT_OK)
+        status = fc_list_options_apply(cli, &input.list, &work.saved.file, &work.saved.list.settings);
     if (status == FC_EXIT_OK)
         status = read_catalogue(&work, &input);
     if (status == FC_EXIT_OK && fc_client_open(cli, &client) != FC_OK)
@@ -416,6 +456,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     fc_catalogue_finish(&work.catalogue);
     for (size_t i = 0; i < work.sheet_count; i++)
         fc_spill_text_finish(&work.sheet_texts[i]);
+    fc_saved_list_finish(&work.saved);
     free(work.sheet_texts);
     free(work.sheets);
     free(folder);
@@ -425,7 +466,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_import = {
     .name = "import",
     .args = "FILE|-...",
-    .summary = "Publish a spreadsheet or a catalogue file, such as DCAT",
+    .summary = "Publish a spreadsheet, a price list or a DCAT catalogue",
     .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as written by CKAN and "
             "piveau. Converts ISO 19139 and 19115-3 (also in saved CSW responses), OGC API - "
             "Records, CKAN's JSON, data.json, DataCite, and schema.org datasets (also Croissant "
@@ -440,7 +481,9 @@ const struct fc_command fc_command_import = {
             "ways are left alone. Several files are treated as pages of one catalogue; if pages "
             "are missing, nothing is deleted. A spreadsheet (CSV, XLSX or ODS) has a row for each "
             "offer or file; --template writes an empty one, and --dry-run lists what it would "
-            "change. With --for, only the entries of that group are compared and deleted.",
+            "change. A price list is a saved answer of a provider's API (see fedcat source maps), "
+            "an OfferCatalog of schema.org, or a list of TM Forum's product offerings. "
+            "With --for, only the entries of that group are compared and deleted.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
     .options = options,
     .check = check,

@@ -118,7 +118,7 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     struct fc_query_hit *out = &shown->hit;
     struct fc_query_origin *others = shown->others;
     *out = (struct fc_query_hit){0};
-    uint32_t fields = fc_unpack_array(in, 22, 33);
+    uint32_t fields = fc_unpack_array(in, 22, 35);
     out->participant = fc_message_get_hash(in);
     out->key_hash = fc_message_get_hash(in);
     out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
@@ -171,6 +171,8 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
         out->has_distance = distance > 0;
         out->distance_km = (uint32_t)(distance - out->has_distance);
         out->more = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+        out->origin = (enum fc_offer_origin)fc_unpack_uint(in, FC_OFFER_COPY);
+        out->list = fc_unpack_str(in, FC_RESPONSE_BYTES_MAX);
     }
     shown->check.now_ms = fc_clock_wall_ms();
 }
@@ -627,7 +629,7 @@ static bool has_newer_filter(const struct fc_query *query)
 static enum fc_ask_level level_needed(const struct fc_query *query)
 {
     for (uint16_t i = 0; i < query->term_count; i++)
-        if (fc_query_is_machine(query->terms[i].field))
+        if (fc_query_is_machine(query->terms[i].field) || fc_query_is_origin(query->terms[i].field))
             return FC_ASK_COSTS;
     if (query->sort >= FC_QUERY_MONTHLY_UP ||
         fc_query_has_field(query, FC_QUERY_MONTHLY) || fc_query_has_field(query, FC_QUERY_MIN_TERM))

@@ -18,6 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/catalogue/ingest/list_options.h"
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/ingest/source_report.h"
 #include "node/cmd/catalogue/token_options.h"
@@ -26,7 +27,9 @@
 #include "node/ingest/harvest/discover.h"
 #include "node/state/config/outbound.h"
 #include "node/state/sources/feed_sources.h"
+#include "node/state/sources/list_settings.h"
 #include "node/state/sources/missing_entries.h"
+#include "store/model/document/text.h"
 #include "store/util/ascii.h"
 #include "store/util/config/option.h"
 #include "store/util/config/quantity.h"
@@ -35,6 +38,12 @@
 struct input {
     const char *verb, *target, *as, *name, *max_delete, *group;
     struct fc_token_options token;
+    struct fc_list_options list;
+    const char *base;
+    bool force;
+    /* What the options say of a price list. */
+    struct fc_list_settings settings;
+    struct fc_list_mapping_file mapping_file;
     uint64_t every_ms;
     bool any_address, anew, scheduled, unattended, dry_run, public, not_public, take_over;
     char trimmed[FC_FETCH_URL_BYTES]; /* `target` without surrounding blanks */
@@ -48,6 +57,9 @@ static const struct fc_option options[] = {
     {"any-address", 'a', NULL, "Allow the source to be on this machine or in a private network",
      FC_FLAG(any_address)},
     FC_TOKEN_OPTIONS,
+    FC_LIST_OPTIONS,
+    {"base", 0, "IRI", "add: prefix of a price list's keys (default: made from its mapping's name)",
+     FC_TEXT(base)},
     {"for", 0, "GROUP",
      "add: publish to this group what is visible only with the token or password (default: "
      "members); without either, everything",
@@ -66,6 +78,8 @@ static const struct fc_option options[] = {
     {"take-over", 0, NULL,
      "run: replace entries that were published by hand under the source's keys",
      FC_FLAG(take_over)},
+    {"force", 0, NULL, "run: accept a price list in which a column has become empty",
+     FC_FLAG(force)},
     {"scheduled", 0, NULL, "run: do not repeat the warnings of an unchanged source",
      FC_FLAG(scheduled)},
     {"unattended", 0, NULL, "run: like --scheduled, and sign only while the node signs by itself",
@@ -140,8 +154,8 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
         printf("  the harvest of %s was interrupted, next attempt %s\n",
                fc_date_text(source->started_ms, last), fc_date_text(source->next_ms, next));
     else
-        printf("  failed %" PRIu64 " times, next attempt %s\n", source->failures,
-               fc_date_text(source->next_ms, next));
+        printf("  failed %" PRIu64 " %s, next attempt %s\n", source->failures,
+               source->failures == 1 ? "time" : "times", fc_date_text(source->next_ms, next));
 }
 
 static enum fc_exit run_list(struct fc_cli *cli)
@@ -229,10 +243,14 @@ static void print_access_note(struct fc_cli *cli, const struct fc_source *source
 }
 
 static enum fc_exit save_new_source(struct fc_cli *cli, const struct input *input,
-                                    const struct fc_source *source)
+                                    const struct fc_source *source, const char *mapping)
 {
-    /* The last argument says that the source is new, so an existing name gives FC_E_KNOWN. */
-    enum fc_err err = fc_source_write(&cli->home, source, true);
+    struct fc_list_settings settings = input->settings;
+    settings.mapping = mapping;
+    /* An existing name gives FC_E_KNOWN. */
+    enum fc_err err = fc_source_is_list(source)
+                          ? fc_list_source_create(&cli->home, source, &settings)
+                          : fc_source_write(&cli->home, source, true);
     if (err == FC_E_KNOWN)
         fc_cli_warn(cli, "a source named \"%s\" already exists: choose another --name",
                     source->name);
@@ -389,12 +407,57 @@ static void resolve_key_name(struct fc_cli *cli, struct fc_source *source)
     cli->status = FC_EXIT_OK;
 }
 
+/* Says so if the options for price lists do not suit the source. */
+static bool suit_list_options(struct fc_cli *cli, const struct input *input,
+                              const struct fc_source *source, const char *mapping)
+{
+    const char *problem = NULL;
+    if (!fc_source_is_list(source) && (input->base || fc_list_options_given(&input->list)))
+        problem = "--map, --base, --service and --max-age are only for price lists";
+    else if (strcmp(source->kind, FC_SOURCE_KIND_MAPPED) == 0 && !mapping)
+        problem = "its mapping is lost: name it with --map";
+    else if (strcmp(source->kind, FC_SOURCE_KIND_OFFERS) == 0 && (mapping || input->list.service))
+        problem = "its items are whole offers, so --map and --service do not apply";
+    if (problem)
+        fc_cli_warn(cli, "%s: %s", source->catalogue, problem);
+    return !problem;
+}
+
+/* Changes the settings that the options give, and keeps the others. */
+static enum fc_exit change_list(struct fc_cli *cli, const struct input *input,
+                                struct fc_source *source)
+{
+    struct fc_stored_list_settings stored;
+    enum fc_err err = fc_list_settings_read(&cli->home, source->name, &stored);
+    struct fc_list_settings settings = err == FC_OK ? stored.settings : input->settings;
+    if (input->list.map) {
+        settings.mapping = input->settings.mapping;
+        settings.program = input->settings.program;
+    }
+    settings.base = input->base ? input->base : settings.base;
+    settings.service = input->list.service ? input->list.service : settings.service;
+    if (input->list.max_age_ms > 0)
+        settings.max_age_days = input->settings.max_age_days;
+    const bool suits = suit_list_options(cli, input, source, settings.mapping);
+    source->next_ms = 0;
+    err = suits ? fc_list_settings_write(&cli->home, source->name, &settings) : FC_OK;
+    if (err == FC_OK && suits)
+        err = fc_source_write_state(&cli->home, source);
+    fc_list_settings_finish(&stored);
+    if (err != FC_OK || !suits)
+        return suits ? fc_cli_fail(cli, err, "%s", source->name) : FC_EXIT_USAGE;
+    fc_cli_note(cli, "the new settings apply from the next harvest: fedcat source run %s",
+                source->name);
+    return FC_EXIT_OK;
+}
+
 /* Finds the catalogue behind the URL, which may be a portal's front page, and saves a new source
  * for it. */
 static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
-    struct fc_discovery discovery = {.url = source.url, .any_address = input->any_address};
+    struct fc_discovery discovery = {
+        .url = source.url, .any_address = input->any_address, .mapping = input->settings.mapping};
     if (strlen(input->target) >= sizeof source.url)
         return refuse_too_long(cli, input->target);
     if ((input->name && strlen(input->name) >= sizeof source.name) ||
@@ -426,6 +489,8 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     /* Store the catalogue's URL in the form in which it is displayed. */
     (void)fc_source_display_url(discovery.found_url, source.catalogue);
     snprintf(source.kind, sizeof source.kind, "%s", discovery.harvester->name);
+    if (!suit_list_options(cli, input, &source, discovery.mapping))
+        return FC_EXIT_USAGE;
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
     resolve_key_name(cli, &source);
     if (input->name) {
@@ -440,11 +505,11 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
         if (err != FC_OK)
             return fc_cli_fail(cli, err, "sources");
     }
-    return save_new_source(cli, input, &source);
+    return save_new_source(cli, input, &source, discovery.mapping);
 }
 
-/* Adds a source. If it exists already and a credential or an audience is given, changes those
- * instead. */
+/* Adds a source. If it exists already and a credential, an audience or a price list's settings are
+ * given, changes those instead. */
 static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source known;
@@ -454,9 +519,13 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
     bool changes_access = fc_token_options_given(&input->token) || input->public ||
                           input->not_public || input->group ||
                           fc_url_credentials_find(input->target).data;
-    if (changes_access && fc_source_find(&cli->home, input->target, &known) == FC_OK)
-        return change_access(cli, input, &known);
-    return add_new(cli, input);
+    const bool changes_list = input->base || fc_list_options_given(&input->list);
+    if ((!changes_access && !changes_list) ||
+        fc_source_find(&cli->home, input->target, &known) != FC_OK)
+        return add_new(cli, input);
+    if (changes_list)
+        status = change_list(cli, input, &known);
+    return status == FC_EXIT_OK && changes_access ? change_access(cli, input, &known) : status;
 }
 
 static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
@@ -474,7 +543,7 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
     if (status == FC_EXIT_OK)
         status = fc_token_options_open(cli, &source, &credential);
     if (status == FC_EXIT_OK)
-        status = fc_source_check(cli, url, input->any_address, credential);
+        status = fc_source_check(cli, url, input->any_address, credential, &input->settings);
     fc_credential_destroy(credential);
     free(url);
     return status;
@@ -488,6 +557,7 @@ static enum fc_exit harvest_one(struct fc_cli *cli, const struct input *input,
                                                  .scheduled = input->scheduled || input->unattended,
                                                  .is_unattended = input->unattended,
                                                  .takes_over = input->take_over,
+                                                 .accepts_empty_columns = input->force,
                                                  .limited = input->max_delete != NULL};
     if (input->max_delete && fc_number_share(input->max_delete, &harvest_options.deletes_max,
                                              &harvest_options.percent) != FC_OK) {
@@ -569,8 +639,8 @@ static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *sourc
 
 /* -- the command ------------------------------------------------------------------------------- */
 
-static const char *const verbs[] = {"add",   "list",   "check",  "run", "report",
-                                    "pause", "resume", "remove", NULL};
+static const char *const verbs[] = {"add",   "list",   "check",  "run",  "report",
+                                    "pause", "resume", "remove", "maps", NULL};
 
 /* A pasted URL often has blanks around it. One that is too long is refused later. */
 static void trim_argument(struct input *input)
@@ -590,7 +660,7 @@ static void check(struct argp_state *state)
     bool is_list = strcmp(input->verb, "list") == 0, is_run = strcmp(input->verb, "run") == 0;
     if (is_list && input->target)
         argp_error(state, "list takes no argument");
-    if (!is_list && !is_run && !input->target)
+    if (!is_list && !is_run && !input->target && strcmp(input->verb, "maps") != 0)
         argp_error(state, "missing argument: %s requires a URL or a source name", input->verb);
     if (input->public && input->not_public)
         argp_error(state, "--public and --no-public are mutually exclusive");
@@ -603,58 +673,79 @@ static void check(struct argp_state *state)
     fc_audience_check_options(
         state, &(struct fc_audience){.group = input->group, .is_public = input->public});
     fc_token_options_check(state, &input->token, input->verb);
+    fc_list_options_check(state, &input->list);
+    if ((input->base || fc_list_options_given(&input->list)) && strcmp(input->verb, "add") != 0 &&
+        strcmp(input->verb, "check") != 0)
+        argp_error(state, "--map, --base, --service and --max-age are options of \"source add\"");
+    if (input->base && !fc_iri_ok(input->base))
+        argp_error(state, "--base must be an IRI, such as urn:fedcat:list:my-cloud:");
+    if (input->force && (!is_run || !input->target))
+        argp_error(state, "--force is an option of \"source run SOURCE\"");
     if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
         argp_error(state, "--every must be at least one minute, such as 30min, 6h or 1d");
+}
+
+static enum fc_exit run_verb(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_source source;
+    if (strcmp(input->verb, "maps") == 0)
+        return fc_list_print_mappings(cli, input->target);
+
+    /* If root has no node in its default home, use the system's node. */
+    bool has_home = fc_home_exists(&cli->home) || fc_home_turn_to_system(&cli->home);
+    fc_config_apply_outbound(&cli->home);
+    if (strcmp(input->verb, "check") == 0)
+        return run_check(cli, input);
+    if (!has_home) {
+        fc_cli_warn(cli, "%s: no node found; create one with fedcat setup", cli->home.path);
+        return FC_EXIT_MISSING;
+    }
+    if (strcmp(input->verb, "list") == 0)
+        return run_list(cli);
+    if (strcmp(input->verb, "add") == 0)
+        return run_add(cli, input);
+    /* Only `run` can get here without an argument. */
+    if (!input->target)
+        return harvest_all(cli, input);
+
+    const enum fc_exit status = find_source(cli, input->target, &source);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (strcmp(input->verb, "run") == 0)
+        return harvest_one(cli, input, &source);
+    if (strcmp(input->verb, "report") == 0)
+        return run_report(cli, &source);
+    if (strcmp(input->verb, "remove") == 0)
+        return run_remove(cli, &source);
+    return set_paused(cli, &source, strcmp(input->verb, "pause") == 0);
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.every_ms = FC_SOURCE_EVERY_MS};
-    struct fc_source source;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK)
-        return status;
-
-    /* If root has no node in its default home, use the system's node. */
-    bool has_home = fc_home_exists(&cli->home) || fc_home_turn_to_system(&cli->home);
-    fc_config_apply_outbound(&cli->home);
-    if (strcmp(input.verb, "check") == 0)
-        return run_check(cli, &input);
-    if (!has_home) {
-        fc_cli_warn(cli, "%s: no node found; create one with fedcat setup", cli->home.path);
-        return FC_EXIT_MISSING;
-    }
-    if (strcmp(input.verb, "list") == 0)
-        return run_list(cli);
-    if (strcmp(input.verb, "add") == 0)
-        return run_add(cli, &input);
-    /* Only `run` can get here without an argument. */
-    if (!input.target)
-        return harvest_all(cli, &input);
-
-    status = find_source(cli, input.target, &source);
-    if (status != FC_EXIT_OK)
-        return status;
-    if (strcmp(input.verb, "run") == 0)
-        return harvest_one(cli, &input, &source);
-    if (strcmp(input.verb, "report") == 0)
-        return run_report(cli, &source);
-    if (strcmp(input.verb, "remove") == 0)
-        return run_remove(cli, &source);
-    return set_paused(cli, &source, strcmp(input.verb, "pause") == 0);
+    input.settings.base = input.base;
+    if (status == FC_EXIT_OK)
+        status = fc_list_options_apply(cli, &input.list, &input.mapping_file, &input.settings);
+    if (status == FC_EXIT_OK)
+        status = run_verb(cli, &input);
+    fc_buf_finish(&input.mapping_file.program);
+    return status;
 }
 
 const struct fc_command fc_command_source = {
     .name = "source",
     .args = "add URL | list | check URL | run [SOURCE] | report SOURCE | pause SOURCE | resume "
-            "SOURCE | remove SOURCE",
-    .summary = "Keep importing a portal's catalogue on a schedule",
+            "SOURCE | remove SOURCE | maps [NAME]",
+    .summary = "Keep importing a catalogue or a price list on a schedule",
     .help =
         "A source is the URL of a DCAT catalogue, of a portal's front page (CKAN, udata, piveau, "
         "ArcGIS Hub), of CKAN's API, of a geodata catalogue (CSW with ISO 19139 or 19115-3, OGC "
         "API - Records), of a repository (OAI-PMH with Dublin Core or DataCite), of a Dataspace "
         "Protocol connector, of an event stream (LDES), of a Credentials Events Service (Gaia-X), "
-        "or of any file that import reads, such as data.json, a page with schema.org datasets or "
+        "of a provider's price API (`maps` lists the known ones), of an OfferCatalog or TM Forum's "
+        "product offerings, or of any file that import reads, such as data.json, a page with "
+        "schema.org datasets or "
         "an archive (gzip, zip, tar). A running node harvests it "
         "periodically: it signs new and changed entries, and leaves entries from other sources or "
         "commands alone. "
@@ -663,7 +754,8 @@ const struct fc_command fc_command_source = {
         "is unreachable, empty or incomplete. For a source with a token or "
         "password, only what is also visible without it is public, and the rest goes to a group, "
         "unless you use --public. "
-        "`add SOURCE` with --for, --public, --no-public or a --token option changes an existing "
+        "`add SOURCE` with --for, --public, --no-public, a --token option or those for price lists "
+        "changes an existing "
         "source. "
         "`check` reports what a URL offers and any problems with it, and needs no node.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",

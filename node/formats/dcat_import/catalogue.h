@@ -11,6 +11,8 @@
 #include "store/rdf/parse/source_locations.h"
 #include "store/util/arena.h"
 
+struct fc_price_list; /* node/formats/lists/price_list.h */
+
 /* A zeroed struct is an empty catalogue. Set the first four members before adding a page. */
 struct fc_catalogue {
     struct fc_contexts contexts; /* the known JSON-LD contexts */
@@ -19,6 +21,7 @@ struct fc_catalogue {
      * marked as restricted are refused. */
     bool audience_stated;
     struct fc_rdf_lines *lines; /* receives each statement's source line; may be NULL */
+    struct fc_price_list *list; /* borrowed; only the harvesters of price lists use it */
 
     struct fc_rdf *rdf;                 /* the statements of all pages so far */
     struct fc_rdf_diagnostics odds;     /* diagnostics: values that were repaired or skipped */
@@ -26,7 +29,7 @@ struct fc_catalogue {
     struct fc_inventory inventory;      /* the source's list of records, to detect deletions */
     struct fc_dcat_generated generated; /* the IRIs given to entries without one; set on closing */
     struct fc_arena file_names;         /* of files in archives, for the diagnostics */
-    uint64_t unread_files;              /* invalid files in archives */
+    uint64_t unread_files;              /* invalid files in archives, or records of a list */
     /* The data.json of a DKAN portal may give the default "http://dkan/" as its address. Its keys
      * are then made from the portal's real host, and this is their prefix. Otherwise it is "". */
     char dkan_prefix[300];

@@ -211,7 +211,8 @@ static bool explain_other_json(struct fc_span text, struct fc_error *error)
         return explain_error_response(text, false, error);
     fc_rdf_say(error, 0, 0,
                "it is JSON without an @context, and not a supported catalogue format: use the "
-               "portal's DCAT export, or fedcat publish for a single description");
+               "portal's DCAT export, --map for a price list, or fedcat publish for a single "
+               "description");
     return true;
 }
 

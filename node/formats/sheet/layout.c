@@ -230,7 +230,9 @@ static void record_convention_evidence(struct fc_sheet_reading *reading,
         fc_sheet_report(reading, &place, "unknown_column", true,
                         "this column has no heading, so it is not imported: add one");
     }
-    if (column->is_imported && cell->kind == FC_CELL_TEXT) {
+    const bool is_decided = is_date(column) ? reading->options->dates != FC_SHEET_DATES_DETECT
+                                            : reading->options->decimal != FC_SHEET_DECIMAL_DETECT;
+    if (column->is_imported && cell->kind == FC_CELL_TEXT && !is_decided) {
         unsigned valid = fc_sheet_parse_both_ways(&column->meaning, layout->language, text, values);
         if (valid == FC_FIRST_CONVENTION || valid == FC_SECOND_CONVENTION)
             column->evidence |= valid;

@@ -12,16 +12,23 @@
 #include "store/rdf/write/write.h"
 
 /* A document's origin is recognised by its first bytes. The import of a catalogue writes the plain
- * JSON-LD context. A document that a sheet created starts with SHEET_START. Any other document that
- * a sheet has edited starts with EDITED_START, so that it is not mistaken for an imported one. The
- * extra members have no other effect. */
+ * JSON-LD context. A document that a sheet created starts with SHEET_START, and with LISTED_START
+ * if its row was made from a price list. Any other document that a sheet has edited starts with
+ * EDITED_START, so that it is not mistaken for an imported one. The extra members have no other
+ * effect. */
 #define CONTEXT_START "{\"@context\":{"
 #define SHEET_START   CONTEXT_START "\"sheet\":\"urn:fedcat:sheet:\","
+#define LISTED_START  SHEET_START "\"listed\":\"urn:fedcat:list:\","
 #define EDITED_START  CONTEXT_START "\"@version\":1.1,"
 
 bool fc_sheet_created_document(struct fc_span document)
 {
     return fc_span_begins(document, fc_span_str(SHEET_START));
+}
+
+bool fc_sheet_listed_document(struct fc_span document)
+{
+    return fc_span_begins(document, fc_span_str(LISTED_START));
 }
 
 void fc_sheet_model_finish(struct fc_sheet_model *model)
@@ -308,6 +315,7 @@ void fc_sheet_model_load(struct fc_sheet_model *model, const char *key,
     model->node_count = 0;
     model->origin = FC_ORIGIN_SHEET;
     model->has_parts = document && fc_part_has(fc_span_str(key), *document);
+    model->is_listed = document && fc_sheet_listed_document(*document);
     model->subject = new_node(model, key);
     if (document && model->err == FC_OK)
         read_statements(model, key, *document);
@@ -348,15 +356,18 @@ static enum fc_err write_json(struct fc_sheet_model *model, struct fc_buf *out)
     uint64_t work = 0;
     struct fc_json *json = fc_json_create();
     fc_rdf_sort(model->written);
-    fc_json_object(json, NULL);
-    fc_rdf_json_context(json);
-    fc_json_array(json, "@graph");
+    const fc_rdf_id subject = fc_rdf_find_iri(model->written, model->subject->iri);
     enum fc_err err = FC_E_NOMEM;
-    /* "b" is the prefix for the labels of blank nodes. */
-    if (json)
-        err = fc_rdf_json_nodes(json, model->written,
-                                fc_rdf_find_iri(model->written, model->subject->iri), "b", &work);
-    fc_json_end(json);
+    fc_json_object(json, NULL);
+    if (json && model->origin == FC_ORIGIN_SHEET) {
+        err = fc_rdf_json_compact(json, model->written, subject);
+    } else if (json) {
+        fc_rdf_json_context(json);
+        fc_json_array(json, "@graph");
+        /* "b" is the prefix for the labels of blank nodes. */
+        err = fc_rdf_json_nodes(json, model->written, subject, "b", &work);
+        fc_json_end(json);
+    }
     fc_json_end(json);
     if (err == FC_OK)
         err = fc_json_write(json, out);
@@ -371,7 +382,7 @@ enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *ou
 {
     const char *start = EDITED_START;
     if (model->origin == FC_ORIGIN_SHEET)
-        start = SHEET_START;
+        start = model->is_listed ? LISTED_START : SHEET_START;
     else if (model->origin == FC_ORIGIN_IMPORT)
         start = CONTEXT_START;
 

@@ -52,6 +52,7 @@ struct fc_sheet_model {
     /* The dataset is so large that it keeps distributions in further entries, called parts. The
      * graph lacks those distributions. */
     bool has_parts;
+    bool is_listed; /* see fc_sheet_listed_document */
     enum fc_err err;
 };
 

@@ -179,12 +179,11 @@ static enum fc_sheet_change outcome_of(const struct fc_sheet_reading *reading)
     return reading->change_count > 0 ? FC_SHEET_CHANGED : FC_SHEET_UNCHANGED;
 }
 
-enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
-                                const struct fc_sheet_group *group)
+/* Applies the rows, and fills in the result. */
+static enum fc_err build_offer(struct fc_sheet_reading *reading, const struct fc_sheet_group *group,
+                               struct fc_sheet_offer *offer)
 {
-    const struct fc_workbook *book = &reading->book;
-    const struct fc_workbook_row *row = &book->rows[group->first];
-    const char *key = (const char *)reading->keys.bytes + group->key;
+    const char *key = offer->key;
     enum fc_err err = apply_rows(reading, group, key);
     if (err != FC_OK)
         return err;
@@ -195,19 +194,38 @@ enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
     if (err == FC_OK && changed)
         err = write_entry(reading, key);
 
+    offer->change = outcome_of(reading);
+    offer->title = title ? title : "";
+    offer->exported = reading->export_version;
+    if (changed && !reading->failed)
+        offer->document = fc_buf_span(&reading->document);
+    if (offer->change == FC_SHEET_CHANGED)
+        offer->field_count = reading->change_count;
+    return err;
+}
+
+enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
+                                const struct fc_sheet_group *group)
+{
+    const struct fc_sheet_sink *sink = reading->sink;
+    const struct fc_workbook *book = &reading->book;
+    const struct fc_workbook_row *row = &book->rows[group->first];
     struct fc_sheet_offer offer = {
-        .change = outcome_of(reading),
-        .key = key,
-        .title = title ? title : "",
+        .change = FC_SHEET_UNCHANGED,
+        .key = (const char *)reading->keys.bytes + group->key,
+        .title = "",
         .worksheet = fc_workbook_text(book, book->worksheets[row->worksheet].name),
         .row = row->number,
-        .fields = reading->changes,
-        .exported = reading->export_version};
-    if (changed && !reading->failed)
-        offer.document = fc_buf_span(&reading->document);
-    if (offer.change == FC_SHEET_CHANGED)
-        offer.field_count = reading->change_count;
-    if (err != FC_OK)
-        return err;
-    return reading->sink->offer(reading->sink->ctx, &offer);
+        .fields = reading->changes};
+    struct fc_hash fingerprint;
+    const bool is_hashed =
+        sink->is_current && fc_sheet_fingerprint_rows(reading, group, &fingerprint);
+    if (is_hashed && sink->is_current(sink->ctx, offer.key, &fingerprint))
+        return sink->offer(sink->ctx, &offer);
+
+    const uint64_t problems_before = reading->problem_count;
+    const enum fc_err err = build_offer(reading, group, &offer);
+    if (is_hashed && reading->problem_count == problems_before && !reading->failed)
+        offer.fingerprint = &fingerprint;
+    return err == FC_OK ? sink->offer(sink->ctx, &offer) : err;
 }

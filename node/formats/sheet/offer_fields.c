@@ -431,4 +431,10 @@ void fc_sheet_patch_fields(struct fc_sheet_reading *reading)
     patch_kind(reading);
     patch_fileless(reading);
     patch_subject(reading);
+    if (reading->is_new)
+        reading->model.is_listed = reading->options->is_listed;
+    if (reading->is_new && reading->options->derived_from)
+        fc_sheet_add_statement(
+            &reading->model, reading->model.subject, FC_PROV "wasDerivedFrom",
+            fc_sheet_link_to(fc_sheet_node(&reading->model, reading->options->derived_from, NULL)));
 }

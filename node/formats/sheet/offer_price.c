@@ -38,9 +38,12 @@ static void warn_of_unclear_format(struct fc_sheet_reading *reading,
                         shown);
 }
 
-static bool is_first_price(const struct fc_sheet_node *node)
+/* Whether the unit in a heading such as "Price (EUR/month)" counts. Earlier releases ignored it,
+ * and the offers that they imported without a unit must not change. */
+static bool follows_heading(const struct fc_sheet_node *node)
 {
-    return !fc_sheet_amount_of(node)[0];
+    return !fc_sheet_amount_of(node)[0] ||
+           fc_sheet_property_text(node, fc_sheet_fields[FC_COL_PRICE_UNIT].property.aliases)[0];
 }
 
 /* Supplies the default for the column "Currency". `field` is the price or the set-up fee. The
@@ -64,9 +67,8 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     if (!currency_cell && !currency[0])
         memcpy(currency, format_of(reading, price).currency, sizeof currency);
 
-    /* The currency of "Price (EUR/month)" counts only for a new price; supply_unit says why. */
     const struct fc_sheet_note *note = &price->column->note;
-    if (!currency[0] && (is_first_price(node) || !note->unit[0]))
+    if (!currency[0] && (follows_heading(node) || !note->unit[0]))
         memcpy(currency, note->currency, sizeof currency);
     if (!currency[0]) {
         if (!currency_cell)
@@ -92,8 +94,7 @@ static const char *standard_unit(const char *text, char out[FC_LOCAL_BYTES])
 }
 
 /* Takes the price's unit from its text ("250 €/month"), else from the cell's format, else from the
- * heading ("Price (EUR/month)"). The heading counts only for a new price: earlier releases ignored
- * it, and the offers that they imported must not change. */
+ * heading ("Price (EUR/month)"). The first two count only if the price was edited. */
 static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
 {
     struct fc_sheet_price parts;
@@ -101,15 +102,17 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
     const struct fc_sheet_cell *unit_cell =
         fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE_UNIT);
     char unit_buffer[FC_LOCAL_BYTES], cell_unit_buffer[FC_LOCAL_BYTES];
-    if (!price ||
-        strcmp(price->text, fc_sheet_render_cell(&reading->model, node, FC_COL_PRICE, "")) == 0)
+    if (!price)
         return;
 
     const struct fc_sheet_note format = format_of(reading, price);
     const char *unit = parts.unit;
     if (!unit[0] && !unit_cell)
         unit = format.unit;
-    if (!unit[0] && !unit_cell && is_first_price(node))
+    if (unit[0] &&
+        strcmp(price->text, fc_sheet_render_cell(&reading->model, node, FC_COL_PRICE, "")) == 0)
+        return;
+    if (!unit[0] && !unit_cell && follows_heading(node))
         unit = price->column->note.unit;
     if (!unit[0])
         return;

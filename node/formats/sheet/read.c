@@ -111,6 +111,8 @@ enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *o
         err = fc_sheet_find_layouts(reading);
     if (err == FC_OK)
         err = fc_sheet_group_rows(reading);
+    if (err == FC_OK)
+        reading->settings = fc_sheet_fingerprint_settings(reading);
     for (size_t i = 0; i < reading->group_count && err == FC_OK; i++) {
         fc_resident_step(); /* keeps the process within its memory budget */
         err = fc_sheet_read_offer(reading, &reading->groups[i]);

@@ -17,6 +17,7 @@
 #include "node/formats/sheet/local.h"
 #include "node/formats/sheet/sheet.h"
 #include "node/formats/table/workbook.h"
+#include "store/util/crypto.h"
 #include "store/util/text/audience_words.h"
 
 enum {
@@ -104,6 +105,8 @@ struct fc_sheet_reading {
     struct fc_spill_text keys;       /* the groups' keys, each NUL-terminated */
     struct fc_buf current, document; /* the offer's published document, and its new one */
     struct fc_buf warnings;          /* held back until fc_sheet_flush_warnings */
+    uint64_t problem_count;          /* reported so far */
+    struct fc_hash settings;         /* from fc_sheet_fingerprint_settings */
 
     /* The offer being read. */
     struct fc_sheet_model model;
@@ -171,6 +174,14 @@ const char *fc_sheet_key_of_id(struct fc_sheet_reading *reading, const char *id)
 
 /* Whether an ID is an HTTP(S) URL, a URN or a DID, and so serves as a key unchanged. */
 bool fc_sheet_is_iri(const char *text);
+
+/* Hashes the options and the headings. */
+struct fc_hash fc_sheet_fingerprint_settings(const struct fc_sheet_reading *reading);
+
+/* Hashes `settings` and an offer's cells. Returns false if a row has an export token, because what
+ * such a row does depends on the entry's history. */
+bool fc_sheet_fingerprint_rows(struct fc_sheet_reading *reading, const struct fc_sheet_group *group,
+                               struct fc_hash *out);
 
 /* Applies an offer's rows to its entry and calls the sink. Returns the sink's errors, or
  * FC_E_NOMEM. */

@@ -156,6 +156,7 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
         reading->failed = true;
     if (reading->silent)
         return;
+    reading->problem_count++;
 
     /* `next_rows` is NULL while the headings are being read. Warnings from that step occur only
      * once, and need no merging. Warnings about replaced or skipped offers are not merged either,

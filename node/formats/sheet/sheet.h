@@ -31,7 +31,9 @@ struct fc_sheet_options {
      * changed since the export. Only this participant's tokens are checked, and none if this is
      * NULL. */
     const struct fc_hash *participant;
-    bool force; /* import an export's rows even if their entries have changed since */
+    bool is_listed;           /* the rows were made from a price list */
+    const char *derived_from; /* the key of a list entry that new offers are to name, or NULL */
+    bool force;               /* import an export's rows even if their entries have changed since */
     /* The user has said who may read the offers: a group, or everyone. If not, a row fails if one
      * of its cells suggests that it is not public. */
     bool audience_stated;
@@ -63,6 +65,9 @@ struct fc_sheet_offer {
     const char *const *fields; /* if changed: the headings of the columns that differ */
     size_t field_count;
     uint64_t exported; /* the feed's version when the row was exported, or 0 if unknown */
+    /* For the sink's `is_current`: a hash of the rows, if they were applied without a problem.
+     * Otherwise NULL. */
+    const struct fc_hash *fingerprint;
 };
 
 /* The callbacks through which fc_sheet_read sees the published entries and delivers its results. */
@@ -85,6 +90,9 @@ struct fc_sheet_sink {
                                   void *arg);
     /* Whether publishing under the key would make a restricted offer public. May be NULL. */
     bool (*would_expose)(void *ctx, const char *key);
+    /* Whether the entry is still as rows with this fingerprint left it. The offer then counts as
+     * unchanged without being read, and has no title. May be NULL. */
+    bool (*is_current)(void *ctx, const char *key, const struct fc_hash *fingerprint);
 };
 
 enum { FC_SHEET_PLACE_BYTES = 320 };
@@ -106,8 +114,11 @@ bool fc_sheet_is(struct fc_span bytes);
 FC_MUST_USE enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *options,
                                       const struct fc_sheet_sink *sink);
 
-/* Whether a document was created from a row, so that a sheet without that row may delete it. */
+/* Whether a document was created from a row. */
 bool fc_sheet_created_document(struct fc_span document);
+
+/* Whether that row was made from a price list. Only that list may delete it, and no sheet. */
+bool fc_sheet_listed_document(struct fc_span document);
 
 /* Writes the member "differences": the columns in which two versions of an entry differ. Fails only
  * with FC_E_NOMEM. */

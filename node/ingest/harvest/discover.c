@@ -19,6 +19,7 @@
 #include <string.h>
 
 #include "node/formats/input/failure_cause.h"
+#include "node/formats/lists/detect.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/crawl/media_type.h"
@@ -47,6 +48,7 @@ struct search {
     char wider_url[FC_FETCH_URL_BYTES]; /* a linked catalogue that covers more than the page */
     /* The harvester that can read the data embedded in the last web page, or NULL. */
     const struct fc_harvester *embedded_harvester;
+    bool saw_plain_json;                  /* the given URL has JSON that nothing recognises */
     bool saw_login;                       /* a probed URL demanded a credential */
     char refused_url[FC_FETCH_URL_BYTES]; /* the first URL to which access was denied */
     const char *refusal;                  /* how the last response denied access; else NULL */
@@ -95,6 +97,16 @@ static enum fc_err check_access(struct search *search, const struct fc_source_pa
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
+static enum fc_err detect_price_list(struct fc_discovery *discovery, struct fc_span body)
+{
+    struct fc_list_format format;
+    const enum fc_err err = fc_list_detect(body, &format, &discovery->error);
+    discovery->mapping = format.mapping;
+    if (format.is_list)
+        discovery->harvester = format.mapping ? &fc_mapped_harvester : &fc_offers_harvester;
+    return err;
+}
+
 /* Requests a URL. If a catalogue is there, sets `discovery->harvester` and returns FC_OK. Returns
  * FC_E_MISSING if something else is there, such as a web page, and leaves it in `search->body`.
  * Returns FC_E_AGAIN if the server failed, and FC_E_DENIED if the catalogue refuses access. */
@@ -139,7 +151,14 @@ static enum fc_err probe_url(struct search *search, const char *url)
                             "the server responded with status %u", status);
     }
 
-    discovery->harvester = fc_harvester_of(&page);
+    discovery->harvester = discovery->mapping ? &fc_mapped_harvester : fc_harvester_of(&page);
+    if (discovery->mapping)
+        return FC_OK;
+    if (url == search->start_url &&
+        (!discovery->harvester || discovery->harvester == &fc_dcat_harvester))
+        err = detect_price_list(discovery, page.body);
+    if (err == FC_E_FORMAT || err == FC_E_MISSING) /* jq has failed */
+        return FC_E_FORMAT;
     /* A web page may embed only a few of the datasets, so it is kept as the last resort. */
     if (fc_media_is_html("", page.body)) {
         search->embedded_harvester = discovery->harvester;
@@ -278,6 +297,10 @@ static void explain_missing(struct search *search, const struct fc_front_page *f
         fc_error_set(error, FC_E_MISSING,
                      "no catalogue was found there (status %u): check the URL for typing errors",
                      status);
+    else if (search->saw_plain_json)
+        fc_error_set(error, FC_E_MISSING,
+                     "no catalogue was found there, and no shipped mapping recognises its JSON. If "
+                     "it is a price list, write a mapping and name it with --map");
     else if (front->redirected_away)
         fc_error_set(
             error, FC_E_MISSING,
@@ -299,7 +322,8 @@ static void explain_missing(struct search *search, const struct fc_front_page *f
         fc_error_set(
             error, FC_E_MISSING,
             "no catalogue was found there: specify the URL of the DCAT file itself (portals "
-            "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector%s",
+            "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector%s. A price list "
+            "needs --map",
             front->is_root ? "" : ", or the portal's front page if you want all of its datasets");
 }
 
@@ -345,7 +369,9 @@ static enum fc_err run_search(struct search *search)
     enum fc_err err = probe_url(search, search->start_url);
     const char *refusal = search->refusal;
     unsigned status = search->status;
-    if (err == FC_E_MISSING) /* a site that turns programs away may still let them use its API */
+    search->saw_plain_json = strcmp(search->head->type, "application/json") == 0;
+    if (err == FC_E_MISSING &&
+        !discovery->mapping) /* a site that turns programs away may still let them use its API */
         err = probe_alternatives(search);
 
     /* Report the most telling refusal: the catalogue's own, else a demand for a login at any probed

@@ -12,6 +12,9 @@ struct fc_discovery {
     const char *url;
     bool any_address;                       /* allow this machine and private networks */
     struct fc_crawl_credential *credential; /* NULL: none */
+    /* The name of a mapping. If the caller sets it, `url` is a price list for that mapping, and
+     * nothing is searched. Otherwise it is set if a shipped one recognises what is there. */
+    const char *mapping;
     /* Results. */
     char found_url[FC_FETCH_URL_BYTES];
     const struct fc_harvester *harvester;

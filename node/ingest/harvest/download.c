@@ -87,7 +87,8 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
 {
     struct fc_download *download = ((struct crawl_state *)ctx)->download;
     const bool first = !download->catalogue.rdf && strcmp(page->url, download->url) == 0;
-    struct fc_catalogue scratch = {.contexts = download->catalogue.contexts};
+    struct fc_catalogue scratch = {.contexts = download->catalogue.contexts,
+                                   .list = &download->list};
     /* A harvester without `find_next_pages` converts nothing during the crawl: its `read` only
      * validates the page and reports the links. So even its first page goes to the scratch
      * catalogue. */
@@ -99,8 +100,8 @@ static enum fc_err examine_page(void *ctx, const struct fc_fetch_head *head, str
                                        fc_crawl_page_base(page), FC_OK};
     const struct fc_source_link_sink next_pages = {&collector, add_link};
     const struct fc_source_page response = {
-        page->url,   fc_crawl_page_base(page), head->type, head->next, body,
-        &next_pages, download->given_url};
+        page->url,   fc_crawl_page_base(page), head->type,       head->next, body,
+        &next_pages, download->given_url,      head->total_count};
 
     /* If this page alone has the last harvest's digest, it is the whole catalogue, and need not be
      * parsed for links. */
@@ -137,7 +138,8 @@ static void report_lost(struct fc_download *download, const struct fc_crawl_page
 {
     const struct fc_crawl *crawl = &download->crawl;
     size_t len = strcspn(lost->url, "#");
-    bool skip_report = !download->harvester->publishes_documents;
+    bool skip_report =
+        !download->harvester->publishes_documents || download->harvester->convert_list;
     for (size_t i = 0; i < crawl->count && !skip_report; i++)
         skip_report = !crawl->pages[i].lost && strcspn(crawl->pages[i].url, "#") == len &&
                       memcmp(crawl->pages[i].url, lost->url, len) == 0;
@@ -225,6 +227,8 @@ static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_er
         err = fc_schema_org_to_dcat(&download->catalogue);
     if (err == FC_OK)
         err = fc_catalogue_close(&download->catalogue);
+    if (err == FC_OK && download->harvester->convert_list)
+        err = download->harvester->convert_list(&download->catalogue, error);
     if (err == FC_OK && download->keep_keys)
         err = download->keep_keys(download->ctx, &download->catalogue);
     return err;
@@ -288,6 +292,7 @@ enum fc_err fc_download_run(struct fc_download *download, struct fc_error *error
                                          .ctx = &crawl_state,
                                          .examine_page = examine_page,
                                          .progress = report_progress};
+    download->catalogue.list = &download->list;
     download->fetched_contexts.folder = download->folder;
     download->fetched_contexts.any_address = download->any_address;
     download->catalogue.contexts = (struct fc_contexts){.folder = download->context_folder,
@@ -313,6 +318,7 @@ enum fc_err fc_download_run(struct fc_download *download, struct fc_error *error
 
 void fc_download_finish(struct fc_download *download)
 {
+    fc_price_list_finish(&download->list);
     fc_catalogue_finish(&download->catalogue);
     fc_crawl_finish(&download->crawl);
     fc_source_contexts_finish(&download->fetched_contexts);

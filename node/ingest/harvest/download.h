@@ -5,6 +5,7 @@
 #include <limits.h>
 
 #include "node/formats/dcat_import/catalogue.h"
+#include "node/formats/lists/price_list.h"
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/harvest/source_contexts.h"
 #include "node/ingest/harvesters/harvesters.h"
@@ -34,6 +35,7 @@ struct fc_download {
     /* Gives records the keys that they already have in the feed; NULL: there is no feed. */
     enum fc_err (*keep_keys)(void *ctx, struct fc_catalogue *catalogue);
     void *ctx;
+    struct fc_price_list list; /* of a price list; the caller sets its `settings` */
     /* Results. */
     uint64_t digest; /* of the pages; 0 if any failed */
     bool repeated;   /* the pages are the same as last time */

@@ -79,6 +79,7 @@ struct fc_unowned {
     bool partial;              /* some of its records could not be read */
     bool first_harvest;        /* the source had no keys before */
     bool has_signed_documents; /* it brings signed documents, not DCAT */
+    const char *list_key;      /* of its list entry, if it is a price list; else NULL */
 };
 
 /* Finds the imported entries that no source owns, but whose keys are URLs on the same host as a key

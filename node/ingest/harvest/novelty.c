@@ -97,7 +97,7 @@ enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen, const struct fc_har
     struct tally tally = {.seen = seen};
     page->waste = 0;
     /* A page without links ends its chain anyway. Sources of signed documents are not scored. */
-    if (page->link_count == 0 || harvester->publishes_documents)
+    if (page->link_count == 0 || (harvester->publishes_documents && !harvester->convert_list))
         return FC_OK;
 
     if (catalogue->rdf)

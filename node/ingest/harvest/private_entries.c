@@ -102,6 +102,7 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool an
                              .context_folder = anonymous->context_folder,
                              .keep_keys = anonymous->keep_keys,
                              .ctx = anonymous->ctx,
+                             .list.settings = anonymous->list.settings,
                              .catalogue.audience_stated = true}; /* it is never public */
 
     enum fc_err err = fc_download_folder_create(folder);

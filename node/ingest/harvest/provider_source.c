@@ -8,6 +8,7 @@
 
 #include "node/ingest/harvest/discover.h"
 #include "node/state/config/config.h"
+#include "node/state/sources/list_settings.h"
 
 void fc_provider_harvest_begin(struct fc_provider_harvest *harvest, const struct fc_home *home,
                                const struct fc_source *source)
@@ -49,8 +50,11 @@ enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_so
     /* Copy the URL without any user name and password. */
     (void)fc_source_display_url(discovery.found_url, source->catalogue);
     (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.harvester->name);
-    if (dry_run)
-        return FC_OK;
+    if (fc_source_is_list(source))
+        err = fc_list_settings_write(home, source->name,
+                                     &(struct fc_list_settings){.mapping = discovery.mapping});
+    if (err != FC_OK || dry_run)
+        return err;
     /* Read the settings again before saving, because the operator may have paused the source during
      * the search. */
     err = fc_source_find(home, source->name, &stored);

@@ -193,6 +193,8 @@ static enum fc_err harvest_once(struct fc_harvest_work *work)
     enum fc_err err = harvest_public(work);
     if (err == FC_OK && work->report.publisher)
         err = fc_work_publish_restricted(work);
+    if (err == FC_OK && work->report.publisher)
+        err = fc_work_end_list(work);
     /* A complete harvest ends the checks of a source that was restored from a backup.
      * `risks.is_certain` is set only if those checks ran, and could read the restricted offers. */
     if (err == FC_OK && work->risks.is_certain && !work->options->dry_run &&
@@ -207,6 +209,7 @@ static void finish_work(struct fc_harvest_work *work)
         fc_publisher_disconnect(&work->publisher);
     fc_import_report_finish(&work->report);
     fc_download_finish(&work->download);
+    fc_list_settings_finish(&work->list_settings);
     fc_private_entries_finish(&work->held_back);
     fc_credential_destroy(work->credential);
     free(work->old_keys.list);

@@ -19,6 +19,7 @@
 #include "node/state/sources/published.h"
 #include "node/state/sources/source.h"
 #include "store/core/record/part.h"
+#include "store/model/description/list_entry.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
@@ -60,6 +61,18 @@ static enum fc_err collect_host(void *ctx, const struct fc_message_entry *entry)
 
 /* Visits an entry, and lists it if it has no owner but may have come from this source. The parts of
  * large datasets and the rows of registers are never listed. */
+/* Whether this kind of source could have published the entry. fc_dcat_is_split recognises the DCAT
+ * importer's documents, which a source of signed documents never publishes. */
+static bool could_be_of_source(const struct fc_unowned *search, struct fc_span key,
+                               struct fc_span content)
+{
+    if (search->list_key)
+        return fc_span_contains(content, search->list_key);
+    return !fc_span_begins(key, fc_span_str(FC_LIST_KEY_PREFIX)) &&
+           !fc_span_contains(content, FC_LIST_KEY_PREFIX) &&
+           fc_dcat_is_split(content) != search->has_signed_documents;
+}
+
 static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *entry)
 {
     struct scan *scan = ctx;
@@ -85,9 +98,7 @@ static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *ent
     err = fc_buf_check(&key);
     if (err == FC_OK)
         err = fc_held_content_anywhere(search->publisher, key_hash, &content);
-    /* Report it only if this kind of source could have published it. fc_dcat_is_split recognises
-     * the DCAT importer's documents, which a source of signed documents never publishes. */
-    if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != search->has_signed_documents) {
+    if (err == FC_OK && could_be_of_source(search, fc_buf_span(&key), fc_buf_span(&content))) {
         fc_buf_put(&scan->lines, fc_buf_span(&key));
         fc_buf_text(&scan->lines, "\n");
         scan->count++;

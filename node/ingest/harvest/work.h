@@ -13,6 +13,7 @@
 #include "node/ingest/harvest/private_entries.h"
 #include "node/ingest/harvest/restricted_pass.h"
 #include "node/ingest/harvest/source_run.h"
+#include "node/state/sources/list_settings.h"
 
 enum { FC_WORK_ERRORS_REPORTED = 500 };
 
@@ -20,9 +21,10 @@ struct fc_harvest_work {
     const struct fc_home *home;
     struct fc_source *source;
     const struct fc_harvest_options *options;
-    struct fc_download download;            /* the crawl that gives the public records */
-    struct fc_crawl_credential *credential; /* NULL: none */
-    struct fc_publisher publisher;          /* connected once `report.publisher` is set */
+    struct fc_download download;                  /* the crawl that gives the public records */
+    struct fc_crawl_credential *credential;       /* NULL: none */
+    struct fc_stored_list_settings list_settings; /* if the source is a price list */
+    struct fc_publisher publisher;                /* connected once `report.publisher` is set */
     struct fc_import_report report;
     /* The source's public keys before and after this harvest, the keys that it no longer lists, and
      * the keys of the feed's other sources. */
@@ -92,6 +94,19 @@ FC_MUST_USE enum fc_err fc_work_publish(struct fc_harvest_work *work);
 
 /* Publishes the other records to the source's group, and adds them to the counts. */
 FC_MUST_USE enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work);
+
+/* -- work_list.c ------------------------------------------------------------------------------- */
+
+/* These three do nothing unless the source is a price list. On failure, the message is in
+ * `work->error`. Call the first before the crawl. */
+FC_MUST_USE enum fc_err fc_work_load_list(struct fc_harvest_work *work);
+
+/* Returns FC_E_FORMAT if the list must not be published. Sets `*may_replace` if the feed's entries
+ * with its keys are from the same list, as they are after an import. */
+FC_MUST_USE enum fc_err fc_work_check_list(struct fc_harvest_work *work, bool *may_replace);
+
+/* After both passes: counts the records that failed, and publishes the list entry. */
+FC_MUST_USE enum fc_err fc_work_end_list(struct fc_harvest_work *work);
 
 /* -- work_report.c ----------------------------------------------------------------------------- */
 

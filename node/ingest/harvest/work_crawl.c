@@ -186,6 +186,8 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
                                      work->options->dry_run);
     if (err == FC_OK)
         err = fc_private_entries_set_cache_mode(work->download.folder, filtered);
+    if (err == FC_OK)
+        err = fc_work_load_list(work);
     if (err != FC_OK)
         return err;
 

@@ -90,14 +90,16 @@ static enum fc_err list_unowned(struct fc_harvest_work *work)
     if (work->options->dry_run || work->coverage.changes_only || work->download.repeated)
         return FC_OK;
     struct fc_harvest_keys own = {0};
-    const struct fc_unowned search = {.publisher = &work->publisher,
-                                      .source = work->source,
-                                      .own = &own,
-                                      .others = &work->other_sources,
-                                      .partial = fc_work_is_incomplete(work),
-                                      .first_harvest = work->had_no_keys,
-                                      .has_signed_documents =
-                                          work->download.harvester->publishes_documents};
+    char list_key[FC_LIST_KEY_BYTES];
+    const struct fc_unowned search = {
+        .publisher = &work->publisher,
+        .list_key = work->report.list ? fc_list_key(work->source->catalogue, list_key) : NULL,
+        .source = work->source,
+        .own = &own,
+        .others = &work->other_sources,
+        .partial = fc_work_is_incomplete(work),
+        .first_harvest = work->had_no_keys,
+        .has_signed_documents = work->download.harvester->publishes_documents};
     enum fc_err err =
         fc_harvest_keys_merge(&own, work->nothing_public ? &work->old_keys : &work->new_keys);
     if (err == FC_OK)
@@ -216,7 +218,7 @@ static enum fc_err check_restored(struct fc_harvest_work *work,
 }
 
 /* Decides which of the downloaded keys the source may write, and saves the decision. */
-static enum fc_err decide_ownership(struct fc_harvest_work *work)
+static enum fc_err decide_ownership(struct fc_harvest_work *work, bool may_replace)
 {
     struct fc_restricted_pass *pass = &work->restricted;
     const struct fc_ownership_request request = {
@@ -230,7 +232,7 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
         /* A state has no mapping version until a harvest has read all pages. */
         .is_first_harvest =
             work->state.mapping_version == 0 && pass->crawl.state.mapping_version == 0,
-        .takes_over = work->options->takes_over,
+        .takes_over = work->options->takes_over || may_replace,
         .own_public = &work->old_keys,
         .own_restricted = &pass->own_keys};
     enum fc_err err = drop_records_from_own_federation(work);
@@ -248,9 +250,12 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work)
 /* Connects to the node, and finds the keys that each pass must leave alone. */
 static enum fc_err prepare_passes(struct fc_harvest_work *work)
 {
+    bool may_replace = false;
     enum fc_err err = fc_work_open_publisher(work);
+    if (err == FC_OK)
+        err = fc_work_check_list(work, &may_replace);
     if (err == FC_OK && !work->download.repeated)
-        err = decide_ownership(work);
+        err = decide_ownership(work, may_replace);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->public_pass_skips, &work->other_sources);
     if (err == FC_OK)

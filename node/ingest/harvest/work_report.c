@@ -108,6 +108,10 @@ static void explain_problem(struct fc_harvest_work *work)
                      work->download.crawl.missing);
     else if (work->download.catalogue.pages.part)
         fc_error_set(&work->error, FC_OK, "pages are missing, so nothing was deleted");
+    else if (work->download.list.failed > 0)
+        fc_error_set(&work->error, FC_OK,
+                     "%" PRIu64 " of its records failed, so nothing was deleted",
+                     work->download.list.failed);
     else if (counts->kept > 0)
         fc_error_set(
             &work->error, FC_OK,

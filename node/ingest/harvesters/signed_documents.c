@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/formats/input/documents.h"
+#include "node/formats/sheet/sheet.h"
 #include "node/ingest/crawl/newest.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/existing_entries.h"
@@ -89,6 +90,19 @@ static void on_rejected(void *ctx, const char *key, const char *text)
     fc_buf_finish(&existing);
 }
 
+/* A document that was made from a row has been checked already. */
+static enum fc_err add_to_batch(struct fc_batch *batch, const char *key, struct fc_span bytes)
+{
+    struct fc_document document;
+    if (!fc_sheet_listed_document(bytes) || fc_document_identify(bytes, &document, NULL) != FC_OK)
+        return fc_batch_add(batch, key, bytes);
+    const enum fc_err err = fc_batch_add_read(
+        batch, key, bytes,
+        &(struct fc_document){.key = document.key, .media_type = document.media_type});
+    fc_document_finish(&document);
+    return err;
+}
+
 static enum fc_err publish_document(void *ctx, const char *key, struct fc_span bytes)
 {
     struct publish_run *run = ctx;
@@ -120,7 +134,7 @@ static enum fc_err publish_document(void *ctx, const char *key, struct fc_span b
         fc_label_warnings_preview(harvest->publisher, key, bytes);
     err = FC_OK;
     if (!same && !harvest->dry_run)
-        err = fc_batch_add(run->batch, key, bytes);
+        err = add_to_batch(run->batch, key, bytes);
     if (err == FC_OK && harvest->now)
         err = fc_harvest_keys_add(harvest->now, &key_hash);
     return err;

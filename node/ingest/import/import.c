@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/listed.h"
+#include "node/formats/lists/price_list.h"
 #include "node/ingest/import/attribution.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import_run.h"
@@ -231,4 +232,6 @@ void fc_import_report_json(struct fc_json *json, const struct fc_import_report *
     fc_faults_json(json, &report->faults, "entry");
     fc_rdf_diagnostics_json(json, &report->catalogue->odds);
     put_pages(json, &report->catalogue->pages);
+    if (report->list)
+        fc_price_list_json(json, report->list);
 }

@@ -52,6 +52,7 @@ FC_MUST_USE enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const s
 struct fc_import_report {
     const struct fc_publisher *publisher;
     const struct fc_catalogue *catalogue;
+    const struct fc_price_list *list; /* NULL unless the input is a price list */
     bool harvested;   /* from a source, which explains missing pages itself */
     const char *name; /* display name of the input */
     bool dry_run, keep;

@@ -272,6 +272,16 @@ enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory *cache,
     return add_row(&cache->versions, &row);
 }
 
+enum fc_err fc_harvest_memory_send(struct fc_harvest_memory *cache, struct fc_publisher *publisher,
+                                   const struct fc_harvest_delta *delta, uint32_t *changed)
+{
+    enum fc_err err = fc_publisher_send(publisher, delta->ops, delta->op_count, delta->contents,
+                                        delta->content_count, changed);
+    for (uint32_t i = 0; i < delta->op_count && err == FC_OK && cache && *changed > 0; i++)
+        err = fc_harvest_memory_note_version(cache, &delta->ops[i].key_hash, publisher->version);
+    return err;
+}
+
 uint64_t fc_harvest_memory_digest(const struct fc_publisher *publisher,
                                   const struct fc_harvest_keys *keys,
                                   const struct fc_harvest_keys *others)

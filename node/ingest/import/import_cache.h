@@ -1,7 +1,7 @@
-/* Import cache: records the statements that each document in a feed was built from, in
- * imports/PARTICIPANT in the node's home. An unchanged dataset is then recognised without building
- * its document. Anything not cached is compared in full, so a lost, outdated or foreign file is
- * harmless. */
+/* Import cache: records the statements or rows that each document in a feed was built from, in
+ * imports/PARTICIPANT in the node's home. An unchanged dataset or offer is then recognised without
+ * building its document. Anything not cached is compared in full, so a lost, outdated or foreign
+ * file is harmless. */
 #ifndef FC_NODE_INGEST_IMPORT_IMPORT_CACHE_H
 #define FC_NODE_INGEST_IMPORT_IMPORT_CACHE_H
 
@@ -48,6 +48,19 @@ FC_MUST_USE enum fc_err fc_harvest_memory_note_publishing(struct fc_harvest_memo
 FC_MUST_USE enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory *cache,
                                                        const struct fc_hash *key_hash,
                                                        fc_version version);
+
+struct fc_harvest_delta {
+    const struct fc_op *ops;
+    uint32_t op_count;
+    const struct fc_content *contents;
+    uint32_t content_count;
+};
+
+/* Publishes a delta with fc_publisher_send, and records its version unless `cache` is NULL. */
+FC_MUST_USE enum fc_err fc_harvest_memory_send(struct fc_harvest_memory *cache,
+                                               struct fc_publisher *publisher,
+                                               const struct fc_harvest_delta *delta,
+                                               uint32_t *changed);
 
 /* Saves the cache if it has changed. A failure only makes the next import slower. */
 void fc_harvest_memory_save(struct fc_harvest_memory *cache);

@@ -220,11 +220,9 @@ static enum fc_err send_delta(void *ctx, const struct fc_op *ops, uint32_t op_co
                               uint32_t *changed)
 {
     const struct fc_harvesting *run = ctx;
-    struct fc_publisher *publisher = run->harvest->publisher;
-    enum fc_err err = fc_publisher_send(publisher, ops, op_count, contents, content_count, changed);
-    for (uint32_t i = 0; i < op_count && err == FC_OK && run->memory && *changed > 0; i++)
-        err = fc_harvest_memory_note_version(run->memory, &ops[i].key_hash, publisher->version);
-    return err;
+    return fc_harvest_memory_send(
+        run->memory, run->harvest->publisher,
+        &(struct fc_harvest_delta){ops, op_count, contents, content_count}, changed);
 }
 
 /* Returns whether this catalogue may publish the document. A key of another catalogue is counted in

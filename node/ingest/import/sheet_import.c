@@ -11,6 +11,7 @@
 #include <stdlib.h>
 
 #include "node/ingest/import/deletions.h"
+#include "node/ingest/import/import_cache.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/existing_entries.h"
 #include "store/util/os/resident_budget.h"
@@ -27,6 +28,7 @@ struct run { /* one pass over the files */
     const char *path;
     bool silent; /* this pass only checks, and reports nothing */
     struct fc_batch *batch;
+    struct fc_harvest_memory *cache; /* NULL for a group, whose rows leave no trace on disk */
     /* The keys that the feed has for this audience, and those that the files have. */
     struct fc_harvest_keys in_audience, in_files;
     struct fc_harvest_keys other_audience; /* entries that have another audience now */
@@ -36,7 +38,9 @@ struct run { /* one pass over the files */
 
 static enum fc_err collect_in_audience(void *ctx, const struct fc_message_entry *entry)
 {
-    return fc_harvest_keys_add(&((struct run *)ctx)->in_audience, &entry->entry.key_hash);
+    struct run *run = ctx;
+    const enum fc_err err = run->cache ? fc_harvest_memory_see(run->cache, entry) : FC_OK;
+    return err == FC_OK ? fc_harvest_keys_add(&run->in_audience, &entry->entry.key_hash) : err;
 }
 
 static enum fc_err collect_other_audience(void *ctx, const struct fc_message_entry *entry)
@@ -59,7 +63,14 @@ static enum fc_err visit_other_audiences(const struct fc_publisher *publisher,
 
 static enum fc_err list_feed(struct run *run)
 {
-    enum fc_err err = fc_held_entries(run->publisher, collect_in_audience, run);
+    const struct fc_publisher *publisher = run->publisher;
+    enum fc_err err = FC_OK;
+    if (!publisher->audience.group)
+        err = fc_harvest_memory_open(publisher->home, &publisher->participant, &run->cache);
+    if (err == FC_OK)
+        err = fc_held_entries(publisher, collect_in_audience, run);
+    if (run->cache)
+        fc_harvest_memory_seen(run->cache);
     if (err == FC_OK || err == FC_E_MISSING) /* nothing was published yet */
         err = visit_other_audiences(run->publisher, collect_other_audience, run);
     fc_harvest_keys_sort(&run->in_audience);
@@ -92,6 +103,38 @@ static bool would_expose(void *ctx, const char *key)
     const struct run *run = ctx;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     return !run->publisher->audience.group && fc_harvest_keys_have(&run->other_audience, &key_hash);
+}
+
+static bool is_current(void *ctx, const char *key, const struct fc_hash *fingerprint)
+{
+    const struct run *run = ctx;
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    return run->cache &&
+           fc_harvest_memory_is_current(run->cache, &key_hash,
+                                        &(struct fc_dcat_source){.statements = *fingerprint});
+}
+
+/* Notes an offer's rows in the cache. */
+static enum fc_err remember(struct run *run, const struct fc_sheet_offer *offer,
+                            const struct fc_hash *key_hash)
+{
+    if (!run->cache || !offer->fingerprint)
+        return FC_OK;
+    const struct fc_dcat_source source = {.statements = *offer->fingerprint};
+    if (offer->document.len > 0)
+        return fc_harvest_memory_note_publishing(run->cache, key_hash, &source);
+    fc_harvest_memory_note_unchanged(run->cache, key_hash, &source);
+    return FC_OK;
+}
+
+static enum fc_err send_delta(void *ctx, const struct fc_op *ops, uint32_t op_count,
+                              const struct fc_content *contents, uint32_t content_count,
+                              uint32_t *changed)
+{
+    const struct run *run = ctx;
+    return fc_harvest_memory_send(
+        run->cache, run->publisher,
+        &(struct fc_harvest_delta){ops, op_count, contents, content_count}, changed);
 }
 
 struct listing {
@@ -182,7 +225,8 @@ static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
 
     (void)snprintf(text, sizeof text, "%.*s", (int)key.len, (const char *)key.data);
     const enum fc_err err = get_current(run, text, &document);
-    const bool from_sheet = err == FC_OK && fc_sheet_created_document(fc_buf_span(&document));
+    const bool from_sheet = err == FC_OK && fc_sheet_created_document(fc_buf_span(&document)) &&
+                            !fc_sheet_listed_document(fc_buf_span(&document));
     fc_buf_finish(&document);
     if (from_sheet && newer && run->plan->limited && !run->plan->keep)
         report_newer(run, text);
@@ -226,6 +270,8 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
         preview(run, "skipped", offer);
 
     enum fc_err err = fc_harvest_keys_add(&run->in_files, &key_hash);
+    if (err == FC_OK && !run->result->dry)
+        err = remember(run, offer, &key_hash);
     if (err != FC_OK || offer->document.len == 0)
         return err;
     preview(run, offer->change == FC_SHEET_ADDED ? "added" : "changed", offer);
@@ -272,11 +318,6 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
     return err;
 }
 
-static enum fc_err read_entry(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out)
-{
-    return fc_held_content(ctx, key_hash, out);
-}
-
 /* Makes one pass over the files: lists the feed's keys, sends each offer to on_offer, and collects
  * the entries that the files lack in `result->gone`. The offers are published unless `result->dry`
  * is set. */
@@ -286,20 +327,19 @@ static enum fc_err read_files(struct run *run)
     struct fc_harvest_counts *counts = &run->result->counts;
     struct fc_sheet_options options = import->options;
     char base[FC_SHEET_BASE_BYTES];
-    const struct fc_sheet_sink sink = {run,        get_current,  on_offer,
-                                       on_problem, list_entries, would_expose};
+    const struct fc_sheet_sink sink = {run,          get_current,  on_offer,  on_problem,
+                                       list_entries, would_expose, is_current};
     const struct fc_batch_config config = {.ops_max = run->publisher->ops_max,
                                            .publisher = run->publisher,
                                            .ctx = run,
+                                           .send = send_delta,
                                            .fault = on_refused};
     if (!options.base)
         options.base = fc_sheet_key_base(&run->publisher->participant, base);
     options.audience_stated = fc_audience_is_set(&run->publisher->audience);
     options.publisher = run->publisher->name;
     options.participant = &run->publisher->participant;
-    run->publisher->filter_notes.lists_all = run->plan->dry_run;
-    run->publisher->filter_notes.read_entry = read_entry;
-    run->publisher->filter_notes.ctx = run->publisher;
+    fc_held_notes_begin(run->publisher, run->plan->dry_run);
 
     enum fc_err err = list_feed(run);
     if (err == FC_OK)
@@ -337,6 +377,9 @@ static struct run start_run(const struct fc_sheet_import *import, struct fc_shee
 static void finish_run(struct run *run)
 {
     fc_batch_destroy(run->batch);
+    if (run->cache)
+        fc_harvest_memory_save(run->cache);
+    fc_harvest_memory_close(run->cache);
     free(run->in_audience.list);
     free(run->other_audience.list);
     free(run->in_files.list);

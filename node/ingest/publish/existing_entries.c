@@ -112,3 +112,15 @@ enum fc_err fc_held_contents(const struct fc_publisher *publisher,
     fc_buf_finish(&content);
     return err;
 }
+
+static enum fc_err read_entry(void *publisher, const struct fc_hash *key_hash, struct fc_buf *out)
+{
+    return fc_held_content(publisher, key_hash, out);
+}
+
+void fc_held_notes_begin(struct fc_publisher *publisher, bool lists_all)
+{
+    publisher->filter_notes.lists_all = lists_all;
+    publisher->filter_notes.read_entry = read_entry;
+    publisher->filter_notes.ctx = publisher;
+}

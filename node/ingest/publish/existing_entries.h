@@ -27,6 +27,10 @@ FC_MUST_USE enum fc_err fc_held_for_others(
     const struct fc_publisher *publisher,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
 
+/* Lets the publisher's filter notes read the services that sizes name. With `lists_all`, they list
+ * every offer. */
+void fc_held_notes_begin(struct fc_publisher *publisher, bool lists_all);
+
 /* Whether the node can open a restricted offer of the publisher under this key. */
 bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash);
 

@@ -6,6 +6,7 @@
 #include "store/core/record/record.h"
 #include "store/model/description/buyer_filters.h"
 #include "store/model/description/inheritance.h"
+#include "store/model/description/list_entry.h"
 #include "store/model/description/size_claims.h"
 
 static void report_unread(const struct fc_reporter *reporter, const char *key,
@@ -134,8 +135,11 @@ static void check_size(struct fc_filter_notes *notes, const struct fc_reporter *
 {
     const struct service *service = find_service(notes, size->about.variant_of);
     const char *addition;
-    if (service && fc_size_addition(service->claims, &size->about, &addition) == FC_OK &&
-        addition && ++notes->straying_sizes <= FC_FILTER_NOTES_MAX)
+    /* The service that a mapping makes states no facts, and nobody attests it. */
+    if (service &&
+        !fc_span_begins(fc_span_str(size->about.variant_of), fc_span_str(FC_LIST_KEY_PREFIX)) &&
+        fc_size_addition(service->claims, &size->about, &addition) == FC_OK && addition &&
+        ++notes->straying_sizes <= FC_FILTER_NOTES_MAX)
         fc_report_note(
             reporter,
             "%s: it adds %s to its service, so the service's attestations will not count "

@@ -31,6 +31,7 @@ struct fc_source_page {
     struct fc_span body;
     const struct fc_source_link_sink *link_sink; /* set during the crawl; see `find_next_pages` */
     const char *discovery_url; /* the URL from which the source was discovered, or NULL */
+    uint64_t total_count;      /* during the crawl: the header X-Total-Count, or 0 */
 };
 
 /* What it means for a harvest if a page is unavailable. */
@@ -94,6 +95,9 @@ struct fc_harvester {
     /* The source has documents to publish unchanged (node/ingest/harvesters/signed_documents.h),
      * not statements. */
     bool publishes_documents;
+    /* The source is a price list: `read` collects its responses in `catalogue->list`, and this
+     * turns them all into documents. Fails like `read`. */
+    enum fc_err (*convert_list)(struct fc_catalogue *catalogue, struct fc_error *fault);
     /* Appends the POST body for a page's URL; if it appends nothing, the page is fetched with GET.
      * With this function, the URLs of next pages keep their fragment, which is not sent but
      * distinguishes pages that share a URL. */

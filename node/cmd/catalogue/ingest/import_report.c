@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node/cmd/catalogue/ingest/list_options.h"
 #include "node/control/render/record_text.h"
 #include "node/control/rpc/groups/group_members.h"
 #include "store/rdf/graph/parse_error.h"
@@ -168,6 +169,8 @@ static void print_text(struct fc_cli *cli, const struct fc_import_report *report
     /* `full` is the message about an exhausted quota, or empty. */
     print_failures(&report->faults, report->publisher->full);
     fc_rdf_diagnostics_print(&report->catalogue->odds, !cli->quiet);
+    if (report->list)
+        fc_list_print_notes(cli, report->name, report->list);
     warn_of_missing_pages(cli, report);
     fc_import_keys_print(cli, report->dry_run ? "would delete" : "deleted", report->deleted.list,
                          count_deleted(report));

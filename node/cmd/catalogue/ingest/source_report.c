@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/ingest/import_report.h"
+#include "node/cmd/catalogue/ingest/list_options.h"
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/faults.h"
 #include "node/control/cli/passphrase.h"
@@ -98,9 +99,9 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
     const struct fc_rdf_diagnostics *diagnostics = &download->catalogue.odds;
     /* A lossy diagnostic means that the parser changed or dropped a value. `crawl.missing`
      * describes a page that could not be downloaded, or is empty. */
-    bool is_clean = preview->faults.count == 0 &&
-                    fc_rdf_diagnostics_count_lossy(diagnostics) == 0 &&
-                    !download->crawl.missing[0] && preview->entries > 0;
+    bool is_clean =
+        preview->faults.count == 0 && fc_rdf_diagnostics_count_lossy(diagnostics) == 0 &&
+        !download->crawl.missing[0] && !download->list.lacks_pages && preview->entries > 0;
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
@@ -112,6 +113,10 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
         fc_faults_json(json, &preview->faults, "entry");
         fc_rdf_diagnostics_json(json, diagnostics);
         put_sets(&preview->sets, json);
+        if (download->harvester->convert_list) {
+            fc_json_text(json, "mapping", download->list.settings.mapping);
+            fc_price_list_json(json, &download->list);
+        }
         fc_json_end(json);
         enum fc_exit status = fc_cli_print_json(cli, json);
         return status != FC_EXIT_OK || is_clean ? status : FC_EXIT_PARTLY;
@@ -123,8 +128,13 @@ static enum fc_exit print_check(struct preview *preview, const struct fc_downloa
     (void)fflush(stdout);
     fc_faults_print(&preview->faults, NULL);
     fc_rdf_diagnostics_print(diagnostics, !cli->quiet);
+    if (download->list.settings.mapping)
+        fc_cli_note(cli, "it is read with the mapping %s", download->list.settings.mapping);
+    fc_list_print_notes(cli, download->url, &download->list);
     if (download->crawl.missing[0])
         fc_cli_warn(cli, "a page is missing: %s", download->crawl.missing);
+    else if (download->list.lacks_pages)
+        fc_cli_warn(cli, "it announces more records than it delivers");
     return is_clean ? FC_EXIT_OK : FC_EXIT_PARTLY;
 }
 
@@ -136,6 +146,9 @@ static enum fc_err download_and_count(struct preview *preview, struct fc_downloa
 {
     const struct fc_dcat_split split = {preview, count_entry, record_failure};
     enum fc_err err = fc_download_run(download, error);
+    for (size_t i = 0; i < download->list.failures.count; i++)
+        record_failure(preview, download->list.failures.items[i].place,
+                       download->list.failures.items[i].text);
     if (err == FC_OK && download->harvester->publishes_documents)
         return fc_newest_each(download->catalogue.rdf, preview, count_entry);
     if (err == FC_OK)
@@ -146,13 +159,16 @@ static enum fc_err download_and_count(struct preview *preview, struct fc_downloa
 }
 
 enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
-                             struct fc_crawl_credential *credential)
+                             struct fc_crawl_credential *credential,
+                             const struct fc_list_settings *settings)
 {
     struct preview preview = {.cli = cli};
     const struct fc_reporter reporter = fc_cli_reporter(cli);
     char folder[PATH_MAX];
-    struct fc_discovery discovery = {
-        .url = url, .any_address = any_address, .credential = credential};
+    struct fc_discovery discovery = {.url = url,
+                                     .any_address = any_address,
+                                     .credential = credential,
+                                     .mapping = settings->mapping};
     enum fc_err err = fc_discover_catalogue(&discovery);
     struct fc_download download = {.harvester = discovery.harvester,
                                    .url = discovery.found_url,
@@ -164,6 +180,9 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
                                    .reporter = &reporter};
     if (err != FC_OK)
         return fc_source_refuse(cli, url, err, discovery.error.text);
+    download.list.settings = *settings;
+    download.list.settings.mapping = discovery.mapping;
+    download.list.settings.url = discovery.found_url;
     if (fc_download_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
 

@@ -3,6 +3,7 @@
 #define FC_NODE_CMD_CATALOGUE_INGEST_SOURCE_REPORT_H
 
 #include "node/control/cli/cli.h"
+#include "node/formats/lists/price_list.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/harvest/source_run.h"
 
@@ -14,9 +15,11 @@ FC_MUST_USE enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source 
                                            struct fc_harvest_options options);
 
 /* Downloads the catalogue at `url` and prints what a harvest would find. It publishes nothing and
- * needs no node. `any_address` permits addresses in private networks. */
+ * needs no node. `any_address` permits addresses in private networks. `settings` apply if it is a
+ * price list. */
 FC_MUST_USE enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
-                                         struct fc_crawl_credential *credential);
+                                         struct fc_crawl_credential *credential,
+                                         const struct fc_list_settings *settings);
 
 /* Reports that the catalogue at `url` could not be found or harvested, and returns the exit status
  * for `err`. `error` is the message; if it is empty, the standard text of `err` is printed. */

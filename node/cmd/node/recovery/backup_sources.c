@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "node/ingest/harvest/restored_source.h"
+#include "node/state/sources/list_settings.h"
 #include "node/state/sources/published.h"
 #include "store/core/record/restricted.h"
 
@@ -54,6 +55,8 @@ enum fc_err fc_backup_sources_save(const struct fc_home *home, const struct fc_h
         err = fc_source_write(backup, &sources[i], false);
         if (err == FC_OK)
             err = save_keys(home, backup, sources[i].name);
+        if (err == FC_OK)
+            err = fc_list_settings_copy(home, backup, sources[i].name, &(bool){false});
     }
     free(sources);
     return err;
@@ -133,6 +136,20 @@ static enum fc_err restore_keys(const struct restoring *restoring, const struct 
     return err;
 }
 
+/* A backup must not make a node run a program, so a source with its own mapping stays paused. */
+static enum fc_err write_restored(const struct restoring *restoring, struct fc_source *source)
+{
+    struct fc_source paused = *source;
+    bool has_program = false;
+    fc_source_pause(&paused);
+    enum fc_err err = fc_source_write(restoring->home, &paused, false);
+    if (err == FC_OK)
+        err = fc_list_settings_copy(restoring->backup, restoring->home, source->name, &has_program);
+    if (has_program)
+        *source = paused;
+    return err == FC_OK ? fc_source_write(restoring->home, source, false) : err;
+}
+
 /* Adds a source from the backup, flagged `needs_check` so that it is compared with the feed before
  * it publishes. If the home already has the source, its settings are kept, and its list of entries
  * is restored only if it still awaits that check. */
@@ -156,7 +173,7 @@ static enum fc_err restore_source(const struct restoring *restoring, struct fc_s
             (struct fc_source_restored){.needs_check = true, .version = feed.version};
     /* Any risks that the operator had accepted for an earlier restore must be accepted again. */
     source->restored.accepted_risks = 0;
-    enum fc_err err = is_present ? FC_OK : fc_source_write(restoring->home, source, false);
+    enum fc_err err = is_present ? FC_OK : write_restored(restoring, source);
     if (err != FC_OK)
         return err;
     return restore_keys(restoring, source, has_feed ? &participant : NULL);
@@ -249,6 +266,11 @@ static void report_source(const struct fc_cli *cli, const struct fc_source *sour
                     source->token.client_secret_file);
     if (fc_source_pause_text(source, text))
         fc_cli_warn(cli, "source %s is %s", source->name, text);
+    else if (source->paused && fc_source_is_list(source))
+        fc_cli_warn(cli,
+                    "source %s is paused; if it has its own mapping, check that in "
+                    "sources/%s/mapping.json, and run fedcat source resume %s",
+                    source->name, source->name, source->name);
     else if (source->paused)
         fc_cli_warn(cli,
                     "source %s is paused; if it needs a password or a token command, add it again",

@@ -1,0 +1,133 @@
+#include "node/cmd/catalogue/ingest/list_options.h"
+
+#include <inttypes.h>
+
+#include "node/formats/lists/jq.h"
+#include "node/formats/lists/mappings.h"
+#include "node/formats/sheet/sheet.h"
+#include "store/model/document/text.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
+#include "store/util/os/file.h"
+#include "store/util/text_encoding.h"
+
+enum { DAY_MS = 24 * 60 * 60 * 1000 };
+
+void fc_list_options_check(struct argp_state *state, const struct fc_list_options *options)
+{
+    if (options->max_age_ms % DAY_MS != 0 ||
+        options->max_age_ms / DAY_MS > FC_LIST_MAX_AGE_DAYS_MAX)
+        argp_error(state, "--max-age must be whole days up to %d, such as 7d",
+                   FC_LIST_MAX_AGE_DAYS_MAX);
+    if (options->service && !fc_iri_ok(options->service))
+        argp_error(state, "--service must be an entry's whole key, as fedcat list shows it");
+}
+
+/* The name is part of the keys: "my cloud.jq" gives "my-cloud". */
+static void name_after_file(const char *path, struct fc_list_mapping_file *file)
+{
+    const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
+    const char *dot = strrchr(name, '.');
+    (void)snprintf(file->name, sizeof file->name, "%.*s",
+                   (int)(dot && dot > name ? (size_t)(dot - name) : strlen(name)), name);
+    for (char *at = file->name; *at; at++)
+        if (!fc_ascii_letter((uint8_t)*at) && !fc_ascii_digit((uint8_t)*at) && !strchr("._", *at))
+            *at = '-';
+}
+
+static enum fc_exit load_mapping(struct fc_cli *cli, const char *path,
+                                 struct fc_list_mapping_file *file)
+{
+    struct fc_buf bytes = {0}, storage = {0};
+    struct fc_span text = {0};
+    enum fc_err err = fc_file_read(path, FC_MAPPING_BYTES_MAX, &bytes);
+    if (err == FC_OK)
+        err = fc_decode(fc_buf_span(&bytes), &storage, &text);
+    for (size_t i = 0; i < text.len; i++) /* jq 1.6 refuses the line ends of Windows */
+        if (text.data[i] != '\r')
+            fc_buf_append(&file->program, text.data[i] ? text.data + i : (const uint8_t *)" ", 1);
+    fc_buf_append(&file->program, "\n", sizeof "\n");
+    fc_buf_finish(&bytes);
+    fc_buf_finish(&storage);
+    name_after_file(path, file);
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli,
+                    "--map %s: there is no such file or shipped mapping; see fedcat source maps",
+                    path);
+        return FC_EXIT_USAGE;
+    }
+    err = err == FC_OK ? fc_buf_check(&file->program) : err;
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+}
+
+enum fc_exit fc_list_options_apply(struct fc_cli *cli, const struct fc_list_options *options,
+                                   struct fc_list_mapping_file *file,
+                                   struct fc_list_settings *settings)
+{
+    if (options->service)
+        settings->service = options->service;
+    if (options->max_age_ms > 0 || settings->max_age_days == 0)
+        settings->max_age_days = options->max_age_ms > 0 ? (uint32_t)(options->max_age_ms / DAY_MS)
+                                                         : FC_LIST_MAX_AGE_DAYS;
+    if (!options->map)
+        return FC_EXIT_OK;
+    settings->mapping = options->map;
+    settings->program = NULL;
+    if (fc_mapping_find(options->map))
+        return FC_EXIT_OK;
+    const enum fc_exit status = load_mapping(cli, options->map, file);
+    settings->mapping = file->name;
+    settings->program = (const char *)file->program.data;
+    return status;
+}
+
+static struct fc_span summary_of(const struct fc_mapping *mapping)
+{
+    const char *line = mapping->program + strspn(mapping->program, "# ");
+    return fc_span(line, strcspn(line, "\n"));
+}
+
+enum fc_exit fc_list_print_mappings(struct fc_cli *cli, const char *name)
+{
+    if (name && !fc_mapping_find(name)) {
+        fc_cli_warn(cli, "there is no mapping \"%s\"; see fedcat source maps", name);
+        return FC_EXIT_MISSING;
+    }
+    for (const struct fc_mapping *mapping = fc_mappings; mapping->name; mapping++) {
+        const struct fc_span summary = summary_of(mapping);
+        if (name && strcmp(name, mapping->name) != 0)
+            continue;
+        if (cli->json) {
+            struct fc_json *json = fc_json_create();
+            fc_json_object(json, NULL);
+            fc_json_text(json, "name", mapping->name);
+            fc_json_span(json, "summary", summary);
+            if (name)
+                fc_json_text(json, "program", mapping->program);
+            fc_json_end(json);
+            if (fc_cli_print_json_line(json) != FC_OK)
+                return FC_EXIT_FAILED;
+        } else if (name) {
+            (void)fputs(mapping->program, stdout);
+        } else {
+            printf("%-13s %.*s\n", mapping->name, (int)summary.len, (const char *)summary.data);
+        }
+    }
+    return FC_EXIT_OK;
+}
+
+void fc_list_print_notes(const struct fc_cli *cli, const char *name,
+                         const struct fc_price_list *list)
+{
+    char text[600];
+    for (size_t i = 0; i < list->warnings.count; i++) {
+        (void)snprintf(text, sizeof text, "%s", list->warnings.items[i].text);
+        fc_cli_warn(cli, "%s: warning: %s", name, fc_sheet_printable(text));
+    }
+    for (size_t i = 0; i < list->skips.count; i++) {
+        const struct fc_list_note *skip = &list->skips.items[i];
+        (void)snprintf(text, sizeof text, "%s", skip->text);
+        fc_cli_note(cli, "%s: skipped %" PRIu64 " %s: %s", name, skip->count,
+                    skip->count == 1 ? "record" : "records", fc_sheet_printable(text));
+    }
+}

@@ -1,0 +1,17 @@
+# Writes prelude.jq and the mappings as C initialisers into OUT.
+function(bytes_of file result)
+    file(READ ${file} hex HEX)
+    string(REGEX REPLACE "(..)" "'\\\\x\\1'," bytes "${hex}")
+    set(${result} "${bytes}0" PARENT_SCOPE)
+endfunction()
+
+bytes_of(${CMAKE_CURRENT_LIST_DIR}/prelude.jq bytes)
+file(WRITE ${OUT}/prelude.inc "${bytes}\n")
+file(GLOB mappings ${CMAKE_CURRENT_LIST_DIR}/mappings/*.jq)
+set(rows "")
+foreach(mapping ${mappings})
+    cmake_path(GET mapping STEM name)
+    bytes_of(${mapping} bytes)
+    string(APPEND rows "{\"${name}\", (const char[]){${bytes}}},\n")
+endforeach()
+file(WRITE ${OUT}/mappings.inc "${rows}")

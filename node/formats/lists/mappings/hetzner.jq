@@ -1,0 +1,43 @@
+# Hetzner Cloud: https://api.hetzner.cloud/v1/server_types (needs a token)
+def sites: {
+  fsn1: "Falkenstein (DE)", nbg1: "Nuremberg (DE)", hel1: "Helsinki (FI)",
+  ash: "Ashburn (US)", hil: "Hillsboro (US)", sin: "Singapore (SG)"
+};
+
+def recognises: .server_types | type == "array";
+def service: {Title: "Hetzner Cloud", Provider: "Hetzner Online GmbH", "Web page": "https://www.hetzner.com/cloud"};
+def warnings: "the list names no currency, so EUR is assumed. If the account has another, use a copy of this mapping";
+def requests: with_query("page"; .meta.pagination.next_page | values);
+def records: .[].server_types[] | . + {price: (.prices | if . == null or . == [] then null else .[] end)};
+def total: total_of(records; .[0].meta.pagination.total_entries; .[].server_types[]);
+
+# Newer answers deprecate a type for each site.
+def deprecation:
+  .price.location as $site
+  | first((.locations[]? | select(.name == $site) | .deprecation | values), (.deprecation | values), null);
+
+def traffic:
+  if .price_per_tb_traffic and .included_traffic
+  then (.included_traffic / 1099511627776 * 1000 | floor / 1000) as $included
+    | " + Traffic: \(.price_per_tb_traffic.net | charge("EUR"; "TB"))\(if $included > 0 then " (over \($included | decimal) TB)" else "" end)"
+  else "" end;
+
+# The monthly price is a cap, so it is a second plan.
+def row:
+  if .prices == [] then skip("not sold at any site") else . end
+  | (.price | need("prices") | .location | need("location")) as $site
+  | {
+    ID: "\(.name | need("name")).\($site)",
+    Title: "\(.name | ascii_upcase) (\($site))",
+    Description: (if .storage_type == "network" then "Its disk is network storage." else null end),
+    "Service category": "virtual-machine",
+    "Service status": (if .deprecated == true or (deprecation and .deprecated != false) then "deprecated" else "active" end),
+    "Data stored in": ($site | site(sites)),
+    vCPU: (.cores | need("cores")),
+    "RAM (GB)": (.memory | need("memory")),
+    "Disk (GB)": .disk,
+    Architecture: .architecture,
+    "Dedicated CPU": {dedicated: true, shared: false}[.cpu_type // ""],
+    Price: (.price | "\(.price_hourly.net | charge("EUR"; "hour")) excl. VAT\(traffic)"),
+    "Other plans": (.price | "\(.price_monthly.net | charge("EUR"; "month")) excl. VAT\(traffic)")
+  };

@@ -1,0 +1,164 @@
+/* The steps that a harvest adds for a price list: loading its settings, refusing a list that has
+ * changed its form or would replace another, and publishing its list entry. */
+#include <stdlib.h>
+
+#include "node/ingest/harvest/work.h"
+#include "node/ingest/lists/guard.h"
+#include "node/ingest/lists/list_entries.h"
+#include "store/util/os/file.h"
+
+/* It lists the headings that the last harvest has filled. */
+static const char columns_file[] = "columns";
+
+enum { COLUMNS_BYTES_MAX = 1024 * 1024 };
+
+/* A list is read in full each time, because that is what "checked" tells the buyer. */
+enum fc_err fc_work_load_list(struct fc_harvest_work *work)
+{
+    const struct fc_source *source = work->source;
+    if (!fc_source_is_list(source))
+        return FC_OK;
+    const bool needs_mapping = strcmp(source->kind, FC_SOURCE_KIND_MAPPED) == 0;
+    enum fc_err err = fc_list_settings_read(work->home, source->name, &work->list_settings);
+    if (err == FC_OK && needs_mapping != (work->list_settings.settings.mapping != NULL))
+        err = FC_E_FORMAT;
+    if (err == FC_E_MISSING || err == FC_E_FORMAT)
+        return fc_error_set(
+            &work->error, FC_E_FORMAT,
+            "its file mapping.json is %s: give its settings again, with fedcat source "
+            "add %s %s",
+            err == FC_E_MISSING ? "missing" : "damaged", source->name,
+            needs_mapping ? "--map NAME" : "--max-age 7d");
+    work->download.list.settings = work->list_settings.settings;
+    work->download.list.settings.url = source->catalogue;
+    if (!work->options->dry_run)
+        work->download.list.cache_path = fc_source_path(work->home, source->name, "rows");
+    work->download.ignore_cache = true;
+    work->report.list = &work->download.list;
+    return err;
+}
+
+/* The crawl with the credential sees the most. NULL if neither crawl has records to publish. */
+static const struct fc_price_list *fullest_list(const struct fc_harvest_work *work)
+{
+    if (work->restricted.crawled)
+        return &work->restricted.crawl.download.list;
+    return work->nothing_public ? NULL : &work->download.list;
+}
+
+static bool has_line(struct fc_span lines, struct fc_span wanted)
+{
+    while (lines.len > 0)
+        if (fc_span_eq(fc_span_take(&lines, '\n'), wanted))
+            return true;
+    return false;
+}
+
+/* A missing page or a failed record may explain an empty column, and is then what to mend. */
+static enum fc_err refuse_empty_column(struct fc_harvest_work *work,
+                                       const struct fc_price_list *list, struct fc_span heading)
+{
+    const bool is_public = list == &work->download.list;
+    const char *missing =
+        is_public ? work->download.crawl.missing : work->restricted.crawl.download.crawl.missing;
+    if (missing[0])
+        return fc_error_set(&work->error, FC_E_FORMAT,
+                            "nothing was changed, because a page is missing: %s", missing);
+    if (work->options->accepts_empty_columns)
+        return FC_OK;
+    if (is_public && list->failures.count > 0)
+        return fc_error_set(
+            &work->error, FC_E_FORMAT,
+            "nothing was changed, because %s has failed, and no other has \"%.*s\": %s",
+            list->failures.items[0].place, (int)heading.len, (const char *)heading.data,
+            list->failures.items[0].text);
+    return fc_error_set(&work->error, FC_E_FORMAT,
+                        "nothing was changed, because \"%.*s\" is now empty in every row, so the "
+                        "API may have changed. If that is right, run: fedcat source run %s --force",
+                        (int)heading.len, (const char *)heading.data, work->source->name);
+}
+
+static enum fc_err check_columns(struct fc_harvest_work *work, const struct fc_price_list *list)
+{
+    char *path = fc_source_path(work->home, work->source->name, columns_file);
+    struct fc_buf before = {0};
+    enum fc_err err = path ? fc_file_read(path, COLUMNS_BYTES_MAX, &before) : FC_E_NOMEM;
+    err = err == FC_E_MISSING ? FC_OK : err;
+    for (struct fc_span rest = fc_buf_span(&before); err == FC_OK && rest.len > 0;) {
+        const struct fc_span heading = fc_span_take(&rest, '\n');
+        if (!has_line(fc_buf_span(&list->columns), heading))
+            err = refuse_empty_column(work, list, heading);
+    }
+    if (err == FC_OK && !work->options->dry_run &&
+        !fc_span_eq(fc_buf_span(&before), fc_buf_span(&list->columns)))
+        err = fc_file_write(path, fc_buf_span(&list->columns), 0600, false);
+    fc_buf_finish(&before);
+    free(path);
+    return err;
+}
+
+static enum fc_err guard_download(struct fc_harvest_work *work, const struct fc_download *download,
+                                  bool *may_replace)
+{
+    const struct fc_list_guard guard = {.publisher = &work->publisher,
+                                        .list = &download->list,
+                                        .documents = download->catalogue.rdf,
+                                        .own = {&work->old_keys, &work->restricted.own_keys},
+                                        .other_sources = &work->other_sources,
+                                        .forces = work->options->takes_over};
+    bool is_own_list = false;
+    const enum fc_err err = fc_list_guard_check(&guard, &is_own_list, &work->error);
+    *may_replace = *may_replace && is_own_list;
+    return err;
+}
+
+enum fc_err fc_work_check_list(struct fc_harvest_work *work, bool *may_replace)
+{
+    enum fc_err err = FC_OK;
+    *may_replace = work->report.list && fullest_list(work);
+    if (!*may_replace)
+        return FC_OK;
+    if (!work->nothing_public)
+        err = guard_download(work, &work->download, may_replace);
+    if (err == FC_OK && work->restricted.crawled)
+        err = guard_download(work, &work->restricted.crawl.download, may_replace);
+    return err == FC_OK ? check_columns(work, fullest_list(work)) : err;
+}
+
+/* The restricted records' names go only to the reporter, never into the stored report. */
+static void count_failures(struct fc_harvest_work *work)
+{
+    const struct fc_price_list *public_list = &work->download.list, *list = fullest_list(work);
+    const struct fc_reporter *reporter = &work->options->reporter;
+    work->report.counts.failed += list->failed;
+    for (size_t i = 0; i < public_list->failures.count && !work->nothing_public; i++)
+        (void)fc_faults_add(&work->report.faults, public_list->failures.items[i].place,
+                            public_list->failures.items[i].text);
+    for (size_t i = 0; list != public_list && i < list->failures.count; i++)
+        fc_report_note(reporter, "%s: %s", list->failures.items[i].place,
+                       list->failures.items[i].text);
+    for (size_t i = 0; list != public_list && i < list->warnings.count; i++)
+        fc_report_note(reporter, "warning: %s", list->warnings.items[i].text);
+}
+
+enum fc_err fc_work_end_list(struct fc_harvest_work *work)
+{
+    const struct fc_restricted_pass *pass = &work->restricted;
+    if (!work->report.list || !fullest_list(work))
+        return FC_OK;
+    const bool is_confirmed =
+        work->report.counts.failed == 0 && work->absent.count <= work->deletion.deleted &&
+        (!work->nothing_public || work->old_keys.count == 0) &&
+        (pass->crawled ? pass->counts.gone <= pass->deletion.deleted : pass->own_keys.count == 0);
+    const bool is_public = !work->nothing_public && work->new_keys.count > 0;
+    count_failures(work);
+    if (work->options->dry_run || (!is_public && !(pass->crawled && pass->own_keys.count > 0)))
+        return FC_OK;
+    work->publisher.audience = (struct fc_audience){
+        .group = is_public ? NULL : fc_source_group(work->source), .is_public = is_public};
+    const struct fc_list_check check = {is_confirmed ? work->source->started_ms : 0,
+                                        work->list_settings.settings.max_age_days, false};
+    const enum fc_err err = fc_list_entry_publish(&work->publisher, work->source->catalogue, check);
+    work->publisher.audience = (struct fc_audience){0};
+    return err;
+}

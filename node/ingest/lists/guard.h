@@ -1,0 +1,30 @@
+/* Keeps one price list from replacing the entries of another. Their keys may be the same, because
+ * two lists can share a mapping, as two OpenStack clouds do.
+ *
+ * Entries that name a list entry belong to that list. Those of a plain import name none, and are
+ * known by the title of their service. */
+#ifndef FC_NODE_INGEST_LISTS_GUARD_H
+#define FC_NODE_INGEST_LISTS_GUARD_H
+
+#include "node/formats/lists/price_list.h"
+#include "node/ingest/import/harvest_keys.h"
+#include "node/ingest/publish/publisher.h"
+#include "store/rdf/graph/rdf.h"
+
+struct fc_list_guard {
+    const struct fc_publisher *publisher;
+    const struct fc_price_list *list;
+    /* The list's documents (node/ingest/crawl/newest.h). The service is taken out if another list
+     * of the same provider has published it. */
+    struct fc_rdf *documents;
+    /* For a source: its own keys, public and restricted, and those of the other sources. */
+    const struct fc_harvest_keys *own[2], *other_sources;
+    bool forces; /* replace any entry that no other source has */
+};
+
+/* Returns FC_E_FORMAT with a message if the list must not be published, or an error of the node.
+ * `*may_replace` says whether all existing entries with its keys are this list's. */
+FC_MUST_USE enum fc_err fc_list_guard_check(const struct fc_list_guard *guard, bool *may_replace,
+                                            struct fc_error *error);
+
+#endif

@@ -1,0 +1,173 @@
+#include "node/ingest/lists/list_import.h"
+
+#include <stdlib.h>
+
+#include "node/formats/lists/listed_offers.h"
+#include "node/formats/lists/mapped_list.h"
+#include "node/formats/sheet/sheet.h"
+#include "node/ingest/crawl/newest.h"
+#include "node/ingest/harvesters/signed_documents.h"
+#include "node/ingest/import/deletions.h"
+#include "node/ingest/lists/guard.h"
+#include "node/ingest/lists/list_entries.h"
+#include "node/ingest/publish/existing_entries.h"
+#include "node/os/clock.h"
+#include "store/model/description/document.h"
+
+static enum fc_err keep_document(void *rdf, const char *key, struct fc_span document)
+{
+    return fc_newest_put(rdf, key, document);
+}
+
+enum fc_err fc_list_convert_saved(struct fc_price_list *list, bool audience_stated,
+                                  struct fc_rdf *documents, struct fc_error *error)
+{
+    const struct fc_list_sink sink = {documents, keep_document, audience_stated};
+    const enum fc_err err = list->settings.mapping
+                                ? fc_mapped_list_read(list, true, &sink, error)
+                                : fc_listed_offers_read(list, NULL, &sink, error);
+    fc_rdf_sort(documents);
+    return err;
+}
+
+/* -- entries that the list no longer has ------------------------------------------------------- */
+
+struct search {
+    const struct fc_publisher *publisher;
+    const struct fc_price_list *list;
+    const struct fc_rdf *documents;
+    const char *list_key; /* NULL if it has no URL */
+    uint64_t delivered;   /* of the feed's entries */
+    struct fc_harvest_names *gone;
+};
+
+static bool is_of_list(const struct search *search, const char *key, struct fc_span content)
+{
+    const char *service = search->list->settings.service;
+    struct fc_document document;
+    if (fc_document_read(content, &document, NULL) != FC_OK)
+        return false;
+    const struct fc_description *about = &document.about;
+    const bool is_size =
+        about->variant_of &&
+        strcmp(about->variant_of, service ? service : search->list->service_key) == 0;
+    const bool is_same = search->list_key && about->list
+                             ? strcmp(search->list_key, about->list) == 0
+                             : !search->list_key && !about->list &&
+                                   fc_sheet_listed_document(content) &&
+                                   (is_size || (!service && !search->list->service_key[0]));
+    fc_document_finish(&document);
+    return is_same && !(service && strcmp(key, service) == 0);
+}
+
+static enum fc_err check_entry(void *ctx, const struct fc_message_entry *entry)
+{
+    struct search *search = ctx;
+    char key[FC_KEY_BYTES_MAX + 1];
+    struct fc_buf content = {0};
+    if (!fc_span_begins(entry->entry.key, fc_span_str(search->list->prefix)))
+        return FC_OK;
+    (void)snprintf(key, sizeof key, "%.*s", (int)entry->entry.key.len,
+                   (const char *)entry->entry.key.data);
+    if (fc_rdf_find_iri(search->documents, key) != FC_RDF_NONE) {
+        search->delivered++;
+        return FC_OK;
+    }
+    enum fc_err err = fc_held_content(search->publisher, &entry->entry.key_hash, &content);
+    if (err == FC_OK && is_of_list(search, key, fc_buf_span(&content)))
+        err = fc_harvest_names_add(search->gone, entry->entry.key);
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+/* Offers with their own ids are known only by their list entry. */
+static enum fc_err find_gone(const struct fc_harvest *plan, const struct fc_price_list *list,
+                             const struct fc_rdf *documents, struct fc_harvest_counts *counts)
+{
+    char key[FC_LIST_KEY_BYTES];
+    struct search search = {plan->publisher,
+                            list,
+                            documents,
+                            list->settings.url ? fc_list_key(list->settings.url, key) : NULL,
+                            0,
+                            plan->deleted};
+    const enum fc_err err = list->prefix[0] || search.list_key
+                                ? fc_held_entries(plan->publisher, check_entry, &search)
+                                : FC_OK;
+    fc_harvest_names_sort(plan->deleted);
+    counts->gone = plan->deleted->count;
+    counts->held = counts->gone + search.delivered;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* -- publishing -------------------------------------------------------------------------------- */
+
+struct preview {
+    struct fc_publisher *publisher;
+    const char *service_key;
+    bool wants_service;
+};
+
+static enum fc_err preview_document(void *ctx, const char *key, struct fc_span document)
+{
+    const struct preview *preview = ctx;
+    if ((strcmp(key, preview->service_key) == 0) == preview->wants_service)
+        fc_filter_notes_add_document(&preview->publisher->filter_notes,
+                                     &preview->publisher->reporter, document);
+    return FC_OK;
+}
+
+/* Shows the filters that each offer would pass. The service comes first, for its sizes. */
+static enum fc_err preview_offers(struct fc_publisher *publisher, const struct fc_price_list *list,
+                                  const struct fc_rdf *documents)
+{
+    struct preview preview = {publisher, list->service_key, true};
+    fc_held_notes_begin(publisher, true);
+    const enum fc_err err = fc_newest_each(documents, &preview, preview_document);
+    preview.wants_service = false;
+    return err == FC_OK ? fc_newest_each(documents, &preview, preview_document) : err;
+}
+
+static enum fc_err publish(const struct fc_harvest *plan, const struct fc_price_list *list,
+                           const struct fc_rdf *documents, struct fc_harvest_counts *counts)
+{
+    struct fc_harvest_keys none = {0}, absent = {0};
+    struct fc_harvest harvest = *plan;
+    harvest.mine = &none;
+    harvest.absent = &absent;
+    enum fc_err err = fc_signed_documents_publish(&harvest, documents, counts);
+    if (err == FC_OK && plan->dry_run)
+        err = preview_offers(plan->publisher, list, documents);
+    free(absent.list);
+    return err;
+}
+
+enum fc_err fc_list_import(const struct fc_harvest *plan, const struct fc_price_list *list,
+                           struct fc_rdf *documents, bool forces, struct fc_harvest_counts *counts,
+                           struct fc_error *error)
+{
+    const struct fc_list_guard guard = {
+        .publisher = plan->publisher, .list = list, .documents = documents, .forces = forces};
+    const bool deletes = plan->limited && !plan->keep && list->failed == 0 && !list->lacks_pages;
+    bool unused;
+    enum fc_err err = fc_list_guard_check(&guard, &unused, error);
+    if (err == FC_OK)
+        err = find_gone(plan, list, documents, counts);
+    if (err == FC_OK && deletes && !fc_harvest_may_delete(plan, counts))
+        return FC_E_DENIED;
+    const uint64_t gone = counts->gone;
+    if (err == FC_OK)
+        err = publish(plan, list, documents, counts);
+    counts->gone = gone;
+    if (err == FC_OK && deletes && plan->dry_run)
+        counts->deleted = fc_harvest_preview_deletion(plan->publisher, plan->deleted);
+    else if (err == FC_OK && deletes)
+        err = fc_harvest_delete(plan->publisher, plan->deleted, &counts->deleted);
+
+    const bool is_confirmed = counts->failed == 0 && counts->deleted == gone;
+    const struct fc_list_check check = {is_confirmed ? fc_clock_wall_ms() : 0,
+                                        list->settings.max_age_days, true};
+    if (err == FC_OK && list->settings.url && !plan->dry_run)
+        err = fc_list_entry_publish(plan->publisher, list->settings.url, check);
+    return err;
+}
