@@ -1,9 +1,9 @@
 # docs/develop/testing.md describes the kinds of tests; add_test.cmake how they are registered.
 include(add_test.cmake)
 # Left to --all, so that the default suite takes under ten minutes. No unit test belongs here.
-set(long_tests e2e_test_bounded_work e2e_test_federation_life e2e_test_old_index e2e_test_own_labels
-    e2e_test_replacements e2e_test_source_deletions robustness sim_capture sim_check_broken_takedown
-    sim_check_on_disk sim_examples sim_studies)
+set(long_tests e2e_test_bounded_work e2e_test_federation_life e2e_test_mapping_limits
+    e2e_test_old_index e2e_test_own_labels e2e_test_replacements e2e_test_source_deletions
+    robustness sim_capture sim_check_broken_takedown sim_check_on_disk sim_examples sim_studies)
 # These run for half a minute or more, so they start early. Other tests give their COST themselves.
 set(slow_tests e2e_test_conditions e2e_test_http_limits e2e_test_labels e2e_test_ldes e2e_test_oai
     e2e_test_own_labels e2e_test_restore_peers e2e_test_restore_unpinned test_index
@@ -81,10 +81,10 @@ file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
 # sanitized program takes three times as long to start, so these, with their hundreds of commands or
 # their limits on memory, are among the others.
 set(unsanitized arrival_order bounded_work ces_pointers convert dsp dsp_large edc_crawl http_limits
-    import_large ldes ldes_ring own_labels source_dataspace source_deletions source_events
-    source_large strangers)
+    import_large ldes ldes_ring mapping_limits own_labels source_dataspace source_deletions
+    source_events source_large strangers)
 if(FEDCAT_SANITIZE) # these preload a library, which AddressSanitizer does not allow
-    list(FILTER scripts EXCLUDE REGEX "/test_(clock|clock_alone|clock_jump|dated_prices|future_head|snapshot)\\.sh$")
+    list(FILTER scripts EXCLUDE REGEX "/test_(clock|clock_alone|clock_jump|dated_prices|future_head|snapshot|stale_lists)\\.sh$")
 endif()
 foreach(script ${scripts})
     get_filename_component(name ${script} NAME_WE)

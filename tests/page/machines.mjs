@@ -3,12 +3,14 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { api, base, fc, loaded, ok, reader, sound, until } from "./reader.mjs";
 
+const SIZES = "arch:stated+-category:compute"; // without the samples' machines
+
 const shows = (page, names) =>
   until(async () => (await page.locator("table.machines tbody th > a:first-child").allInnerTexts()).join(" ") === names, `the rows are not ${names}`);
 
 async function choosing(size) {
   const { page, open, close } = await reader({ size });
-  await open("/search?q=arch:stated");
+  await open(`/search?q=${SIZES}`);
   await page.locator("table.machines").waitFor();
   const group = page.locator('details[data-facet="size"]');
   if (!await group.isVisible()) await page.locator(".narrow > summary").click();
@@ -17,7 +19,7 @@ async function choosing(size) {
   await group.getByLabel("RAM (GB)").fill("32");
   await group.getByRole("button", { name: "Apply" }).click();
   await shows(page, "L8 E8");
-  ok(/Dresden.*€51\.10/s.test(await page.locator("tbody tr").last().innerText()), "a row lacks its site or its cost");
+  ok(/Dresden.*€51\.10.*Copied by/s.test(await page.locator("tbody tr").last().innerText()), "a row lacks its site, its cost or its signer");
   if (size === "phone") await page.locator(".narrow > summary").click();
   await sound(page, `machines-${size}`);
 
@@ -45,7 +47,7 @@ async function choosing(size) {
 
 async function withoutScripts() {
   const { page, close } = await reader({ javaScriptEnabled: false });
-  await page.goto(`${base}/search?q=arch:stated`);
+  await page.goto(`${base}/search?q=${SIZES}`);
   await page.locator(".plain-filters summary").click();
   await page.getByLabel("RAM (GB)").fill("32");
   await page.getByLabel("Near this town").fill("Leipzig");
@@ -60,7 +62,7 @@ async function withoutScripts() {
 
 export async function machines() {
   fc("fr", "import", "tests/e2e/machines.csv", "--base", "https://m.example/");
-  await until(async () => (await api("/v1/search?q=arch:stated+jurisdiction-only:EU")).total === 7, "the sizes do not arrive");
+  await until(async () => (await api(`/v1/search?q=${SIZES}+jurisdiction-only:EU`)).total === 7, "the sizes do not arrive");
   for (const size of ["wide", "phone"]) await choosing(size);
   await withoutScripts();
 }
