@@ -392,7 +392,8 @@ function everyCodeHasWords() {
     if (!call.includes("book->error.code")) codes.add(first).add(second ?? first);
   }
   assert.deepEqual([...codes].sort(), Object.keys(SHEET_PROBLEMS));
-  const refusals = [...routes.matchAll(/\b[45]\d\d,\s+"([A-Z_]+)"/g)].map((it) => it[1]).filter((it) => !["MISSING", "QUERY"].includes(it));
+  const onlyForPrograms = ["FORMAT", "MISSING", "QUERY"];
+  const refusals = [...routes.matchAll(/\b[45]\d\d,\s+"([A-Z_]+)"/g)].map((it) => it[1]).filter((it) => !onlyForPrograms.includes(it));
   assert.ok(refusals.includes("SOURCE_BUSY") && refusals.includes("RESTRICTED"));
   const keys = [...Object.values(SHEET_PROBLEMS).flatMap((it) => [it.error, it.warning ?? it.error]), ...refusals.map((it) => `error.${it}`)];
   assert.deepEqual(keys.filter((it) => !(`offers.${it}` in messages)), []);

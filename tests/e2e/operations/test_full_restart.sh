@@ -30,19 +30,29 @@ backup_is_whole() { # NAME
     fc "$1" verify >/dev/null
 }
 
-# After 64 commits, further ones are deferred. The store's timer may flush them just before the disk
-# is full, and then it starts over with more.
+post_in_a_burst() { # COUNT: the last 16 are large. One curl sends all, so a busy machine is quick too.
+    local i text requests=()
+    for ((i = $1; i > 0; i--)); do
+        published=$((published + 1))
+        text=""
+        [ $i -gt 16 ] || text=$(openssl rand -hex 20000)
+        echo "{\"id\":\"urn:e$published\",\"type\":\"x\",\"title\":\"e$published\",\"text\":\"$text\"}" \
+            >"$SCRATCH/body$i"
+        requests+=(--next -sS --fail-with-body -H "Authorization: Bearer $token"
+            --data-binary "@$SCRATCH/body$i" "$entries")
+    done
+    curl --fail-early "${requests[@]:1}" >"$SCRATCH/body" || fail "$(tail -n 1 "$SCRATCH/body")"
+}
+
+# After 64 commits, further ones are deferred. The store's timer must not flush them while the disk
+# fills, so the node is paused. If it flushed them just before, the test starts over with more.
 published=0
 for attempt in 1 2 3 4 5 failed; do
     [ $attempt != failed ] || fail "no commit stayed in the journal"
-    rm -f "$SCRATCH/solo/ballast"
-    for _ in $(seq 80); do
-        published=$((published + 1))
-        text=""
-        [ $((published % 80)) -lt 70 ] || text=$(openssl rand -hex 20000)
-        [ "$(post "e$published" "$text")" = 200 ] || fail "$(cat "$SCRATCH/body")"
-    done
+    post_in_a_burst 90
+    kill -STOP "${PID[solo]}"
     fill
+    kill -CONT "${PID[solo]}"
     backup_is_whole "running$attempt"
     stop solo
     [ ! -e "$SCRATCH/solo/store/journal" ] || break

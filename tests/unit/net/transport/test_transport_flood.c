@@ -36,7 +36,8 @@ enum {
     GROWTH_MAX_KIB = SANITIZED ? 512 * 1024 : 64 * 1024,
     /* 64 MiB, and what comes in within a fifth of a second more. */
     ENDLESS_MAX_KIB = SANITIZED ? 1024 * 1024 : 256 * 1024,
-    DEADLINE_MS = 60000, /* of a busy machine; the flood itself takes a few seconds */
+    DEADLINE_MS = 60000,                 /* of a busy machine */
+    FLOOD_DEADLINE_MS = 5 * DEADLINE_MS, /* on an idle one, the flood takes a few seconds */
 };
 
 struct flood {
@@ -53,6 +54,12 @@ static void flood_connect(struct flood *flood, const void *bytes, size_t len)
     *slot = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (*slot < 0)
         return;
+    /* From the newcomer's own address, it would be a matter of luck who is evicted. */
+    const struct sockaddr_in from = {.sin_family = AF_INET,
+                                     .sin_addr.s_addr = htonl(INADDR_LOOPBACK + 1)};
+    setsockopt(*slot, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &(int){1}, sizeof(int));
+    if (bind(*slot, (const struct sockaddr *)&from, sizeof from) != 0)
+        _exit(1);
     struct timeval wait = {.tv_usec = 200000};
     setsockopt(*slot, SOL_SOCKET, SO_SNDTIMEO, &wait, sizeof wait);
     if (connect(*slot, (struct sockaddr *)&flood->to, sizeof flood->to) == 0 && len > 0) {
@@ -92,7 +99,7 @@ static void flood_strangers(const char *endpoint, const struct fc_key *server, u
     zmq_ctx_term(context);
 }
 
-/* On a busy machine a newcomer needs longer than one round takes, so the flood goes on until
+/* On a busy machine a handshake needs longer than one round takes, so the flood goes on until
  * `may_stop`. */
 static void flood_main(const char *endpoint, const struct fc_key *server,
                        const atomic_bool *may_stop)
@@ -234,16 +241,18 @@ static void outsiders_cost_little_and_members_get_through(void **state)
     pid_t child = fork_early(&tell, &target);
     if (child == 0)
         flood_main(target.endpoint, &target.server, may_stop);
-    link_pair_start(&pair, (struct fc_transport_config){0});
+    /* On a busy machine a newcomer waits long behind the flood in the kernel's accept queue. */
+    const struct fc_transport_config patient = {.handshake_ms = DEADLINE_MS};
+    link_pair_start(&pair, patient);
     link_node_name(&newcomer, 3);
     link_node_admit(&pair.a, &newcomer);
     link_node_admit(&newcomer, &pair.a);
-    link_node_start(&newcomer, NULL);
+    link_node_start_with(&newcomer, NULL, patient);
     struct link_node *nodes[] = {&pair.a, &pair.b, &newcomer};
     watch.rss_start = rss_kib();
     uint64_t begin = link_now_ms();
     tell_target(tell, &pair.a);
-    for (uint32_t turn = 0; flooding && link_now_ms() - begin < DEADLINE_MS; turn++) {
+    for (uint32_t turn = 0; flooding && link_now_ms() - begin < FLOOD_DEADLINE_MS; turn++) {
         for (int i = 0; i < 3; i++)
             link_node_take(nodes[i]);
         watch_hub(&watch, &pair.a, &pair, &newcomer, &old_member_heard);
@@ -258,7 +267,8 @@ static void outsiders_cost_little_and_members_get_through(void **state)
             watch.fds_max = fds > watch.fds_max ? fds : watch.fds_max;
         }
         link_node_rest(nodes, 3, 20);
-        *may_stop = watch.heard >= 3;
+        fc_transport_get_stats(pair.a.transport, &stats);
+        *may_stop = watch.heard >= 3 && stats.refused != 0;
         flooding = waitpid(child, NULL, WNOHANG) == 0;
     }
     uint64_t took_ms = link_now_ms() - begin;
@@ -267,7 +277,7 @@ static void outsiders_cost_little_and_members_get_through(void **state)
         waitpid(child, NULL, 0);
     }
     /* What was under way when the flood ended arrives, too. */
-    while (old_member_heard < old_member_said && link_now_ms() - begin < DEADLINE_MS + 5000) {
+    while (old_member_heard < old_member_said && link_now_ms() - begin < took_ms + DEADLINE_MS) {
         for (int i = 0; i < 3; i++)
             link_node_take(nodes[i]);
         watch_hub(&watch, &pair.a, &pair, &newcomer, &old_member_heard);
