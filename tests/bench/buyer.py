@@ -40,7 +40,7 @@ TOWNS = {"DE": "Leipzig", "FR": "Paris", "NL": "Amsterdam", "PL": "Poznań", "US
 def print_sizes(count, rng):
     sites = [rng.sample(list(TOWNS), 2) for _ in range(SERVICES)]
     services = [cloud.service(f"service-{number}", cloud.stored(*sites[number]),
-                              cloud.by(f"Provider {number % 200}", "DE", "DE"),
+                              cloud.by("Operator of shop", "DE", "DE"),
                               cloud.certified({"name": "ISO 27001"}),
                               kind="gx:VirtualMachineServiceOffering")
                 for number in range(SERVICES)]

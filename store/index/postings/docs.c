@@ -480,8 +480,35 @@ enum fc_err fc_docs_patch(uint32_t chunk, struct fc_span value, const uint32_t *
 
 /* -- counting ---------------------------------------------------------------------------------- */
 
+/* Copies the words of a chunk with many numbers out of Roaring's portable format, which is much
+ * faster than to iterate. Returns false if it has few, or memory is short. */
+static bool open_many(const struct fc_docs *docs, uint32_t chunk, struct fc_docs_bits *bits)
+{
+    const uint64_t first = (uint64_t)chunk << FC_DOCS_CHUNK_BITS, end = first + FC_DOCS_CHUNK;
+    const uint64_t count = roaring_bitmap_range_cardinality(bitmap(docs), first, end);
+    roaring_bitmap_t *part = count > LIST_MAX ? roaring_bitmap_from_range(first, end, 1) : NULL;
+    char bytes[HEAD_BYTES + sizeof bits->words];
+    uint32_t few[FC_DOCS_FEW];
+    if (!part)
+        return false;
+    roaring_bitmap_and_inplace(part, bitmap(docs));
+    (void)roaring_bitmap_remove_run_compression(part);
+    const bool is_copied = roaring_bitmap_portable_size_in_bytes(part) == sizeof bytes &&
+                           roaring_bitmap_portable_serialize(part, bytes) == sizeof bytes;
+    roaring_bitmap_free(part);
+    if (!is_copied)
+        return false;
+    memcpy(bits->words, bytes + HEAD_BYTES, sizeof bits->words);
+    bits->count = (uint32_t)count;
+    for (size_t i = fc_docs_up(docs, (uint32_t)first, few, FC_DOCS_FEW); i-- > 0;)
+        bits->few[i] = (uint16_t)few[i];
+    return true;
+}
+
 void fc_docs_open(const struct fc_docs *docs, uint32_t chunk, struct fc_docs_bits *bits)
 {
+    if (open_many(docs, chunk, bits))
+        return;
     uint32_t list[512], from = chunk << FC_DOCS_CHUNK_BITS;
     size_t count;
     memset(bits, 0, sizeof *bits);

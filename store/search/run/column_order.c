@@ -69,21 +69,32 @@ static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
         trim_top_list(top);
 }
 
-/* Returns the highest score in the page that can still rank after the paging cursor. All of the
- * page's documents are examined, whether they match or not, so the result is an upper bound. */
-static uint32_t best_score(const struct top_list *top, uint32_t page, const uint8_t *values)
+/* Returns the highest score among the page's matches that can still rank after the paging cursor.
+ */
+static uint32_t best_score(const struct top_list *top, const struct fc_column_walk *walk)
 {
-    uint32_t best = 0, limit = top->after.score;
+    fc_column_lanes best = {0};
+    uint32_t limit = top->after.score;
     /* Among documents with the cursor's score, only those with lower numbers follow it. A page that
      * has no lower numbers can therefore only contribute lower scores. */
-    if (limit > 0 && page * FC_COLUMN_PAGE >= top->after.doc)
+    if (limit > 0 && walk->page * FC_COLUMN_PAGE >= top->after.doc)
         limit--;
-    for (size_t i = 0; values && i < FC_COLUMN_PAGE; i++) {
-        uint32_t score = score_of(top, fc_get_be32(values + 4 * i));
-        if (__builtin_expect(score > best && score <= limit, 0))
-            best = score;
+    for (size_t group = 0; walk->values && group < FC_COLUMN_GROUPS; group++) {
+        const uint8_t *values = walk->values + (4 * group * FC_COLUMN_GROUP);
+        const uint32_t mask = walk->masks[group];
+        fc_column_lanes bits = {1, 2, 4, 8};
+        for (size_t i = 0; mask != 0 && i < FC_COLUMN_GROUP; i += 4, bits <<= 4) {
+            const fc_column_lanes value = fc_column_load(values + (4 * i));
+            const fc_column_lanes score = value ^ top->flip;
+            const fc_column_lanes wins = (fc_column_lanes)((value != 0) & ((bits & mask) != 0) &
+                                                           (score <= limit) & (score > best));
+            best = (score & wins) | (best & ~wins);
+        }
     }
-    return best;
+    uint32_t highest = 0;
+    for (int lane = 0; lane < 4; lane++)
+        highest = best[lane] > highest ? best[lane] : highest;
+    return highest;
 }
 
 /* Considers those of `docs` that lie in the page, newest first. */
@@ -112,18 +123,15 @@ static enum fc_err consider_merged(struct fc_search_run *run, struct top_list *t
     size_t count = 0, cap = run->merged_count * pages_per_chunk + 1;
     struct page *pages = malloc(cap * sizeof *pages);
     enum fc_err err = pages ? FC_OK : FC_E_NOMEM;
-    for (uint32_t page = 0; err == FC_OK && count < cap && fc_column_next_page(docs, &page);
-         page++) {
-        uint8_t scratch[FC_COLUMN_PAGE_BYTES];
-        struct fc_span row;
-        const uint8_t *values;
-        if (top->after.score == 0 && page * FC_COLUMN_PAGE >= top->after.doc)
+    struct fc_column_walk walk = {.run = run, .column = top->column, .docs = docs};
+    while (err == FC_OK && count < cap && fc_column_walk_next(&walk)) {
+        if (top->after.score == 0 && walk.page * FC_COLUMN_PAGE >= top->after.doc)
             break; /* all remaining documents precede the cursor */
-        err = fc_column_read_page(run, top->column, page, &row, scratch, &values);
-        if (err == FC_OK)
-            pages[count++] = (struct page){
-                {best_score(top, page, values), (page + 1) * FC_COLUMN_PAGE - 1}, row};
+        pages[count++] = (struct page){
+            {best_score(top, &walk), ((walk.page + 1) * FC_COLUMN_PAGE) - 1}, walk.row};
     }
+    const enum fc_err walk_err = fc_column_walk_end(&walk);
+    err = err == FC_OK ? walk_err : err;
 
     if (err == FC_OK)
         qsort(pages, count, sizeof *pages, compare_ranked);

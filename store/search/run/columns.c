@@ -4,10 +4,6 @@
 
 #include "store/search/run/priv.h"
 
-/* This many values are tested together. Such a group never spans two pages or chunks. */
-enum { MASK_VALUES = 32 };
-_Static_assert(FC_COLUMN_PAGE % MASK_VALUES == 0, "a page has whole groups");
-
 bool fc_column_next_page(const struct fc_docs *docs, uint32_t *page)
 {
     uint32_t doc;
@@ -45,6 +41,61 @@ uint32_t fc_column_pending_value(const struct fc_unmerged *pending, enum fc_colu
     return values[column];
 }
 
+/* -- walking ----------------------------------------------------------------------------------- */
+
+/* Moves the cursor to the first row from `walk->page` on. A step costs far less than a search. */
+static enum fc_err advance_cursor(struct fc_column_walk *walk)
+{
+    const struct fc_index_key wanted = fc_index_key_column(walk->column, walk->page);
+    const size_t prefix_len = wanted.len - sizeof walk->page;
+    const bool is_next = walk->cursor && walk->cursor_page + 1 == walk->page;
+    struct fc_span key = {0};
+    enum fc_err err =
+        walk->cursor ? FC_OK : fc_kv_cursor_open(walk->run->txn, FC_TABLE_INDEX, &walk->cursor);
+    if (err == FC_OK)
+        err = is_next ? fc_kv_next(walk->cursor, &key, &walk->cursor_row)
+                      : fc_kv_seek(walk->cursor, fc_index_span(&wanted), &key, &walk->cursor_row);
+    const bool is_of_column =
+        err == FC_OK && key.len == wanted.len && fc_span_begins(key, fc_span(wanted.b, prefix_len));
+    walk->cursor_page = is_of_column ? fc_get_be32(key.data + prefix_len) : UINT32_MAX;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static void read_masks(struct fc_column_walk *walk)
+{
+    for (uint32_t group = 0; group < FC_COLUMN_GROUPS; group++) {
+        const uint32_t doc = (walk->page * FC_COLUMN_PAGE) + (group * FC_COLUMN_GROUP);
+        if (doc >> FC_DOCS_CHUNK_BITS >= walk->chunk_end) {
+            walk->chunk_end = (doc >> FC_DOCS_CHUNK_BITS) + 1;
+            fc_docs_open(walk->docs, walk->chunk_end - 1, &walk->bits);
+        }
+        walk->masks[group] = (uint32_t)(walk->bits.words[doc % FC_DOCS_CHUNK / 64] >> doc % 64);
+    }
+}
+
+bool fc_column_walk_next(struct fc_column_walk *walk)
+{
+    walk->page = walk->next_page;
+    if (walk->err != FC_OK || !fc_column_next_page(walk->docs, &walk->page))
+        return false;
+    walk->next_page = walk->page + 1;
+    if (!walk->cursor || walk->cursor_page < walk->page)
+        walk->err = advance_cursor(walk);
+    walk->row = walk->cursor_page == walk->page ? walk->cursor_row : (struct fc_span){0};
+    walk->values = walk->row.len > 0 ? fc_column_page_values(walk->row, walk->scratch) : NULL;
+    if (walk->row.len > 0 && !walk->values)
+        walk->err = FC_E_CORRUPT;
+    read_masks(walk);
+    return walk->err == FC_OK;
+}
+
+enum fc_err fc_column_walk_end(struct fc_column_walk *walk)
+{
+    if (walk->cursor)
+        fc_kv_cursor_close(walk->cursor);
+    return walk->err;
+}
+
 /* -- range filters ----------------------------------------------------------------------------- */
 
 /* Collects matches in a plain bitmap for one chunk of 65,536 documents at a time. */
@@ -63,21 +114,29 @@ static enum fc_err flush_bits(struct matches *matches, uint32_t next_chunk)
     return err;
 }
 
-/* Marks the page's documents whose value is from `low` to `low + width`. A smaller value wraps
- * around in the subtraction, so one comparison tests both ends. */
-static enum fc_err match_page(struct matches *matches, uint32_t page, const uint8_t *values,
+/* Returns a bit for each value of a group that is from `low` to `low + width`. A smaller value
+ * wraps around in the subtraction, so one comparison tests both ends. */
+static uint32_t match_group(const uint8_t *values, uint32_t low, uint32_t width)
+{
+    fc_column_lanes bits = {1, 2, 4, 8}, found = {0};
+    for (size_t i = 0; i < FC_COLUMN_GROUP; i += 4, bits <<= 4)
+        found |= bits & (fc_column_lanes)(fc_column_load(values + (4 * i)) - low <= width);
+    return found[0] | found[1] | found[2] | found[3];
+}
+
+static enum fc_err match_page(struct matches *matches, const struct fc_column_walk *walk,
                               uint32_t low, uint32_t width)
 {
     enum fc_err err = FC_OK;
-    for (uint32_t at = 0; at < FC_COLUMN_PAGE && err == FC_OK; at += MASK_VALUES) {
-        uint32_t doc = page * FC_COLUMN_PAGE + at, mask = 0;
-        for (size_t i = MASK_VALUES; i-- > 0;) {
-            const bool in_range = fc_get_be32(values + 4 * (at + i)) - low <= width;
-            mask = 2 * mask + in_range; /* shifts the bit in */
-        }
-        if (mask != 0 && doc >> FC_DOCS_CHUNK_BITS != matches->chunk)
+    for (size_t group = 0; group < FC_COLUMN_GROUPS && err == FC_OK; group++) {
+        const uint32_t at = (uint32_t)group * FC_COLUMN_GROUP;
+        const uint32_t doc = (walk->page * FC_COLUMN_PAGE) + at;
+        if (walk->masks[group] == 0)
+            continue;
+        if (doc >> FC_DOCS_CHUNK_BITS != matches->chunk)
             err = flush_bits(matches, doc >> FC_DOCS_CHUNK_BITS);
-        matches->bits.words[doc % FC_DOCS_CHUNK / 64] |= (uint64_t)mask << doc % 64;
+        const uint64_t mask = match_group(walk->values + (4 * (size_t)at), low, width);
+        matches->bits.words[doc % FC_DOCS_CHUNK / 64] |= mask << doc % 64;
     }
     return err;
 }
@@ -91,15 +150,12 @@ enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint
     if (low == 0) /* 0 means that there is no value */
         low = 1;
 
-    for (uint32_t page = 0; err == FC_OK && low <= high && fc_column_next_page(docs, &page);
-         page++) {
-        uint8_t scratch[FC_COLUMN_PAGE_BYTES];
-        struct fc_span row;
-        const uint8_t *values;
-        err = fc_column_read_page(run, column, page, &row, scratch, &values);
-        if (err == FC_OK && values)
-            err = match_page(&matches, page, values, low, high - low);
-    }
+    struct fc_column_walk walk = {.run = run, .column = column, .docs = docs};
+    while (err == FC_OK && low <= high && fc_column_walk_next(&walk))
+        if (walk.values)
+            err = match_page(&matches, &walk, low, high - low);
+    const enum fc_err walk_err = fc_column_walk_end(&walk);
+    err = err == FC_OK ? walk_err : err;
     if (err == FC_OK)
         err = flush_bits(&matches, 0);
 

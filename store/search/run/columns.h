@@ -19,6 +19,46 @@ FC_MUST_USE enum fc_err fc_column_read_page(struct fc_search_run *part, enum fc_
                                             uint8_t scratch[FC_COLUMN_PAGE_BYTES],
                                             const uint8_t **values);
 
+/* This many documents are tested together. Such a group never spans two pages or chunks. */
+enum { FC_COLUMN_GROUP = 32, FC_COLUMN_GROUPS = FC_COLUMN_PAGE / FC_COLUMN_GROUP };
+_Static_assert(FC_COLUMN_PAGE % FC_COLUMN_GROUP == 0, "a page has whole groups");
+
+/* Visits the pages that have any of `docs`, in order. Set the first three members, and zero the
+ * rest. */
+struct fc_column_walk {
+    struct fc_search_run *run;
+    enum fc_column column;
+    const struct fc_docs *docs;
+    uint32_t page;
+    uint32_t masks[FC_COLUMN_GROUPS]; /* a bit for each of the page's documents that is in `docs` */
+    struct fc_span row;
+    const uint8_t *values; /* as fc_column_read_page gives them */
+    /* Private: */
+    enum fc_err err;
+    struct fc_kv_cursor *cursor;
+    uint32_t next_page, cursor_page, chunk_end;
+    struct fc_span cursor_row;
+    struct fc_docs_bits bits; /* of the chunk that ends at `chunk_end` */
+    uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+};
+
+bool fc_column_walk_next(struct fc_column_walk *walk);
+FC_MUST_USE enum fc_err fc_column_walk_end(struct fc_column_walk *walk);
+
+/* Four values, which the processor compares at once. A comparison gives all ones or 0 for each. */
+typedef uint32_t fc_column_lanes __attribute__((vector_size(16)));
+
+static inline fc_column_lanes fc_column_load(const uint8_t *values)
+{
+    fc_column_lanes lanes;
+    memcpy(&lanes, values, sizeof lanes);
+#if __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
+    lanes = lanes << 16 | lanes >> 16;
+    lanes = (lanes & 0x00ff00ff) << 8 | (lanes >> 8 & 0x00ff00ff);
+#endif
+    return lanes;
+}
+
 uint32_t fc_column_pending_value(const struct fc_unmerged *pending, enum fc_column column);
 
 #endif
