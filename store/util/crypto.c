@@ -165,6 +165,11 @@ struct fc_sig fc_sign(const struct fc_sign_key *secret, const struct fc_hash *ha
     return sig;
 }
 
+bool fc_verify_message(const struct fc_key *key, struct fc_span message, const uint8_t signature[64])
+{
+    return crypto_sign_verify_detached(signature, message.data, message.len, key->b) == 0;
+}
+
 bool fc_verify(const struct fc_key *key, const struct fc_hash *hash, const struct fc_sig *sig)
 {
     return crypto_sign_verify_detached(sig->b, hash->b, sizeof hash->b, key->b) == 0;

@@ -65,6 +65,8 @@ struct fc_key fc_sign_key_public(const struct fc_sign_key *secret);
 /* Signs the 32 bytes of a hash. Deterministic (RFC 8032). */
 struct fc_sig fc_sign(const struct fc_sign_key *secret, const struct fc_hash *hash);
 bool fc_verify(const struct fc_key *key, const struct fc_hash *hash, const struct fc_sig *sig);
+/* The same for a message of any length, as other programs sign them. */
+bool fc_verify_message(const struct fc_key *key, struct fc_span message, const uint8_t signature[64]);
 
 void fc_box_key_from_seed(const uint8_t seed[32], struct fc_box_key *secret, struct fc_key *pub);
 struct fc_key fc_box_key_public(const struct fc_box_key *secret);

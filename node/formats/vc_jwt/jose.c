@@ -33,6 +33,7 @@ static const struct algorithm {
 struct fc_jose_key {
     EVP_PKEY *pkey;
     enum fc_jose_alg alg; /* that names its kind */
+    struct fc_key ed25519;
 };
 
 enum fc_jose_alg fc_jose_alg(const char *name)
@@ -62,7 +63,7 @@ static enum fc_err wrap(EVP_PKEY *pkey, enum fc_jose_alg alg, struct fc_jose_key
         EVP_PKEY_free(pkey);
         return FC_E_NOMEM;
     }
-    **key = (struct fc_jose_key){pkey, alg};
+    **key = (struct fc_jose_key){.pkey = pkey, .alg = alg};
     return FC_OK;
 }
 
@@ -78,8 +79,11 @@ enum fc_err fc_jose_key_ed25519(struct fc_span x, struct fc_jose_key **key)
     *key = NULL;
     if (x.len != 32)
         return FC_E_FORMAT;
-    return wrap(EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, NULL, x.data, x.len), FC_JOSE_EDDSA,
-                key);
+    const enum fc_err err = wrap(
+        EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, NULL, x.data, x.len), FC_JOSE_EDDSA, key);
+    if (err == FC_OK)
+        memcpy((*key)->ed25519.b, x.data, x.len);
+    return err;
 }
 
 static EVP_PKEY *from_parameters(const char *type, OSSL_PARAM_BLD *builder)
@@ -220,6 +224,10 @@ enum fc_err fc_jose_verify(const struct fc_jose_key *key, enum fc_jose_alg alg,
     if (signature.len == 0 || signature.len > FC_JOSE_SIGNATURE_BYTES_MAX ||
         (algorithm->signature_bytes && signature.len != algorithm->signature_bytes))
         return FC_E_SIGNATURE;
+    /* libsodium takes half the time. It accepts nothing that OpenSSL refuses, but refuses keys of
+     * small order, so OpenSSL has the last word. */
+    if (alg == FC_JOSE_EDDSA && fc_verify_message(&key->ed25519, signed_bytes, signature.data))
+        return FC_OK;
     if (algorithm->hash_bits && algorithm->signature_bytes) {
         int len = ecdsa_der(signature, &der);
         if (len <= 0)

@@ -13,6 +13,22 @@ static bool is_base64url(uint8_t c)
     return digits[c / 64] >> (c % 64) & 1;
 }
 
+static size_t count_base64url(struct fc_span text)
+{
+    size_t len = 0;
+    for (; len + sizeof(fc_simd) <= text.len; len += sizeof(fc_simd)) {
+        const fc_simd c = fc_simd_at(text.data + len);
+        const fc_simd letter = (c | 0x20) - 'a', digit = c - '0';
+        const unsigned first =
+            fc_simd_first((fc_simd)((letter > 25) & (digit > 9) & (c != '-') & (c != '_')));
+        if (first < sizeof(fc_simd))
+            return len + first;
+    }
+    while (len < text.len && is_base64url(text.data[len]))
+        len++;
+    return len;
+}
+
 bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
 {
     struct fc_span parts[3] = {{0}};
@@ -25,9 +41,7 @@ bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
         text.len = (size_t)(tilde - text.data);
     }
     for (;; part++) {
-        size_t len = 0;
-        while (len < text.len && is_base64url(text.data[len]))
-            len++;
+        const size_t len = count_base64url(text);
         parts[part] = fc_span(text.data, len);
         if (len == text.len)
             break;
