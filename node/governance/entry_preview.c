@@ -9,10 +9,12 @@
 #include "node/governance/entry_preview.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 #include "node/control/cli/rules_client.h"
 #include "node/governance/issuers_proposal.h"
+#include "node/governance/member_section_proposal.h"
 #include "node/governance/ruleset_proposal.h"
 #include "node/os/terminal.h"
 #include "store/core/record/rule.h"
@@ -121,8 +123,11 @@ void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *r
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return;
     struct fc_client *client = open_client(&cli_copy);
+    struct fc_member_section_proposal list = {&cli_copy, client, .manifest = &takedown.commitment};
     if (fc_proposal_is_issuers(&takedown))
         fc_issuers_proposal_print(&cli_copy, client, &takedown.commitment, out);
+    else if (fc_member_section_proposed(&takedown, &list.kind))
+        (void)fc_member_section_proposal_print(&list, out);
     else
         print_preview(client, &takedown, out);
     fc_client_close(client);
@@ -147,6 +152,21 @@ static enum fc_err put_key(void *ctx, const struct fc_message_entry *entry)
     return FC_OK;
 }
 
+/* Writes the whole comparison, where other sections have the start of their data. */
+static void put_list_changes(const struct fc_member_section_proposal *list, struct fc_json *json)
+{
+    char *text = NULL;
+    size_t len = 0;
+    FILE *stream = open_memstream(&text, &len);
+    const bool is_readable = stream && fc_member_section_proposal_print(list, stream);
+    if (stream && fclose(stream) == 0 && is_readable) {
+        fc_json_uint(json, "bytes", len);
+        fc_json_bool(json, "cut", false);
+        fc_json_text(json, "text", text);
+    }
+    free(text);
+}
+
 void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *record,
                            struct fc_json *json)
 {
@@ -164,9 +184,12 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
     fc_json_object(json, "preview");
     if (rule.kind == FC_RULE_SECTION)
         fc_json_span(json, "section", rule.section);
+    struct fc_member_section_proposal list = {&cli_copy, client, .manifest = &takedown.commitment};
     bool is_private;
     if (fc_proposal_is_issuers(&takedown))
         fc_issuers_proposal_json(&cli_copy, client, &takedown.commitment, json);
+    else if (fc_member_section_proposed(&takedown, &list.kind))
+        put_list_changes(&list, json);
     else if (fc_privacy_rule_is(&takedown, &is_private))
         fc_json_bool(json, "private", is_private);
     else if (fc_proposal_is_ruleset(&takedown))
@@ -198,12 +221,19 @@ bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *r
     struct fc_cli cli_copy = *cli;
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return true;
+    struct fc_member_section_proposal list = {.cli = &cli_copy, .manifest = &takedown.commitment};
     const bool is_issuers = fc_proposal_is_issuers(&takedown);
-    if (!is_issuers && !fc_proposal_is_ruleset(&takedown))
+    const bool is_list = fc_member_section_proposed(&takedown, &list.kind);
+    if (!is_issuers && !is_list && !fc_proposal_is_ruleset(&takedown))
         return true;
-    struct fc_client *client = open_client(&cli_copy);
-    bool allowed = is_issuers ? fc_issuers_proposal_may_sign(cli, client, &takedown.commitment)
-                              : fc_ruleset_proposal_may_sign(cli, client, &takedown.commitment);
+    struct fc_client *client = list.client = open_client(&cli_copy);
+    bool allowed;
+    if (is_list)
+        allowed = fc_member_section_proposal_may_sign(&list);
+    else if (is_issuers)
+        allowed = fc_issuers_proposal_may_sign(cli, client, &takedown.commitment);
+    else
+        allowed = fc_ruleset_proposal_may_sign(cli, client, &takedown.commitment);
     fc_client_close(client);
     return allowed;
 }

@@ -110,9 +110,17 @@ struct fc_span fc_url_host(struct fc_span iri)
     return fc_span(url.host.data, url.scheme.len > 0 ? url.host.len : 0);
 }
 
+struct fc_span fc_host_without_www(struct fc_span host)
+{
+    const size_t len = strlen("www.");
+    const bool has_www =
+        fc_ascii_begins(host, "www.") && memchr(host.data + len, '.', host.len - len);
+    return has_www ? skip_bytes(host, len) : host;
+}
+
 bool fc_url_domain_contains(struct fc_span domain_iri, struct fc_span iri)
 {
-    struct fc_span domain = fc_url_host(domain_iri), host = fc_url_host(iri);
+    struct fc_span domain = fc_host_without_www(fc_url_host(domain_iri)), host = fc_url_host(iri);
     if (domain.len == 0 || host.len < domain.len)
         return false;
     struct fc_span suffix = skip_bytes(host, host.len - domain.len);

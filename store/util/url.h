@@ -44,6 +44,9 @@ bool fc_url_is_web(struct fc_span text);
 /* The host of a URL or of a did:web; empty if there is none. */
 struct fc_span fc_url_host(struct fc_span iri);
 
+/* "www.city.example" as "city.example". */
+struct fc_span fc_host_without_www(struct fc_span host);
+
 /* Whether a URL or did:web is in the domain of another: https://data.city.example/1 is in that of
  * https://city.example/ and of did:web:city.example. False if either has no host. */
 bool fc_url_domain_contains(struct fc_span domain_iri, struct fc_span iri);

@@ -32,7 +32,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (fc_signed_credentials_read(fc_span(data, size), &arena, &all) == FC_OK)
         for (uint32_t i = 0; i < all.count; i++)
             read_credential(&all.items[i], &arena);
-    if (fc_register_row_read(fc_span_str("urn:row"), fc_span(data, size), &arena, &row) == FC_OK &&
+    if (fc_register_row_read(
+            &(struct fc_entry){.key = fc_span_str("urn:row"),
+                               .media_type = fc_span_str(size % 2 ? FC_REGISTER_V2_MEDIA_TYPE
+                                                                  : FC_REGISTER_MEDIA_TYPE)},
+            fc_span(data, size), &arena, &row) == FC_OK &&
         !row.scheme)
         abort();
     fc_arena_finish(&arena);

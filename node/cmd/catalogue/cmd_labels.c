@@ -44,12 +44,21 @@ static void print_text(const char *prefix, const char *text)
     fc_terminal_put_unwrapped(stdout, fc_span_str(text ? text : "(unknown)"));
 }
 
+static void print_caveats(unsigned caveats)
+{
+    for (unsigned i = 0; i < FC_CAVEATS; i++)
+        if (caveats >> i & 1)
+            print_text("\n           ", fc_caveat_explanation((enum fc_caveat)i));
+}
+
 static void print_attestation(const struct fc_attestation *attestation, uint64_t now_ms)
 {
     char date[FC_DATE_TEXT_BYTES], text[FC_LABEL_TEXT_BYTES];
     printf("  %-8s", fc_attestation_state_name(fc_attestation_state(attestation, now_ms)));
     print_text(" ", attestation->scheme ? attestation->scheme->name : "A label");
     print_text(" from ", attestation->issuer_name ? attestation->issuer_name : attestation->issuer);
+    if (attestation->mirror.url)
+        print_text(", copied by ", attestation->mirror.keeper);
     /* Print the last valid moment, so that a register's last day is not shown as the next. */
     if (attestation->until_ms > 0)
         printf(", until %s", fc_date_text(attestation->until_ms - 1, date));
@@ -58,6 +67,8 @@ static void print_attestation(const struct fc_attestation *attestation, uint64_t
                attestation->key);
     if (fc_label_explanation(attestation, now_ms, text))
         print_text("\n           ", text);
+    else
+        print_caveats(fc_attestation_caveats(attestation, now_ms));
     (void)putchar('\n');
 }
 

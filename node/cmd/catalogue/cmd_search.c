@@ -428,7 +428,7 @@ static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct
     printf(", as of %s ago\n",
            fc_clock_age(now_ms > hit->time_ms ? now_ms - hit->time_ms : 0, age));
     if (hit->snippet.text.len > 0) {
-        fputs("  ", stdout);
+        fputs("  > ", stdout); /* so that a provider's text cannot pass for the node's marks */
         print_text(cli, &hit->snippet, 300);
         putchar('\n');
     }

@@ -1,4 +1,5 @@
-/* `fedcat rules`: the rule set for validation, the trusted issuers, and other sections.
+/* `fedcat rules`: the rule set for validation, the trusted issuers, mirrors and identities, and
+ * other sections.
  *
  * The federation's rules consist of named "sections", each a block of data. That data is too large
  * for a record, so it is cut into "pieces", and a "manifest" lists their hashes. The manifest and
@@ -13,7 +14,7 @@
 #include <limits.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
-#include "node/cmd/governance/issuers.h"
+#include "node/cmd/governance/member_rules.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/governance/ruleset_draft.h"
 #include "node/cmd/governance/ruleset_list.h"
@@ -31,9 +32,23 @@
 #include "store/util/os/file.h"
 
 /* The subcommands. The tables `actions` and `forms` follow this order. */
-enum action { ADD, REMOVE, TRY, LIST, EXPORT, PRIVATE, RESTRICTED, ISSUER, SET, GET };
-static const char *const actions[] = {"add",        "remove", "try", "list", "export", "private",
-                                      "restricted", "issuer", "set", "get",  NULL};
+enum action {
+    ADD,
+    REMOVE,
+    TRY,
+    LIST,
+    EXPORT,
+    PRIVATE,
+    RESTRICTED,
+    ISSUER,
+    MIRROR,
+    IDENTITY,
+    SET,
+    GET
+};
+static const char *const actions[] = {"add",     "remove",     "try",    "list",   "export",
+                                      "private", "restricted", "issuer", "mirror", "identity",
+                                      "set",     "get",        NULL};
 
 struct input {
     struct fc_governance_input common;
@@ -47,8 +62,9 @@ struct input {
     enum action action;
     const char *name; /* of the section */
     bool makes_private, forbids_restricted;
-    struct fc_ruleset_edit edit;  /* for add, remove and try */
-    struct fc_issuer_edit issuer; /* for issuer */
+    struct fc_ruleset_edit edit;       /* for add, remove and try */
+    struct fc_issuer_edit issuer;      /* for issuer */
+    struct fc_member_rule_edit member; /* for mirror and identity */
 };
 
 static const struct fc_option options[] = {
@@ -57,29 +73,49 @@ static const struct fc_option options[] = {
      "repeated; default: as before, or every kind)",
      FC_TEXTS(kinds, kind_count)},
     {"as", 0, "shapes|vocabulary|context", "What the files are (default: detected)", FC_TEXT(role)},
-    {"url", 0, "URL", "The URL by which documents or owl:imports refer to the file",
+    {"url", 0, "URL",
+     "The URL by which documents or owl:imports refer to the file; for a mirror, that of the "
+     "register",
      FC_TEXT(edit.url)},
     {"remove", 0, "NAME", "Also remove this file (may be repeated)",
      FC_TEXTS(removals, edit.removal_count)},
-    {"name", 0, "NAME", "The issuer's name (default for a participant: its certified name)",
+    {"name", 0, "NAME",
+     "The name of the issuer (default for a participant: its certified name) or the mirrored "
+     "register",
      FC_TEXT(issuer.name)},
     {"scheme", 0, "CODE",
-     "A scheme that the issuer may attest, such as gaia-x-l2 or secnumcloud (may be repeated, or "
+     "A scheme that the issuer or mirror may attest, such as gaia-x-l2 or secnumcloud (may be "
+     "repeated, or "
      "list several with commas)",
      FC_TEXTS(issuer.schemes, issuer.scheme_count)},
     {"keys", 0, "FILE",
      "The issuer's public keys: its DID document, a JWK, a JWK set, or PEM (may be repeated)",
      FC_TEXTS(issuer.key_files, issuer.key_file_count)},
+    {"max-age", 0, "TIME",
+     "For how long after a check a mirror counts, in whole days (default: 14d)",
+     FC_DURATION(member.max_age_ms)},
+    {"number", 0, "KIND:NUMBER",
+     "A member's company number: vat, lei, siren or uei (may be repeated)",
+     FC_TEXTS(member.numbers, member.number_count)},
+    {"domain", 0, "NAME", "A member's domain, with its sub-domains (may be repeated)",
+     FC_TEXTS(member.domains, member.domain_count)},
+    {"did", 0, "DID", "A member's DID, such as one on a wallet's host (may be repeated)",
+     FC_TEXTS(member.dids, member.did_count)},
     {"amend", 0, "FILE",
      "Start from the proposal in this record file, or the one with this hash, not from the "
      "rules in force",
      FC_TEXT(edit.amend)},
-    {"fresh", 0, NULL, "Start from an empty rule set or list of issuers", FC_FLAG(edit.fresh)},
+    {"fresh", 0, NULL, "Start from an empty rule set or list", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(action_name, NULL),
     FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};
+
+static bool edits_a_list(enum action action)
+{
+    return action == ISSUER || action == MIRROR || action == IDENTITY;
+}
 
 /* Checks the options that edit the rule set, and completes `input->edit` from them. */
 static void check_edit(struct argp_state *state, struct input *input)
@@ -103,20 +139,22 @@ static void check_edit(struct argp_state *state, struct input *input)
         argp_error(state, "invalid --as: expected shapes, vocabulary or context");
 
     /* The arguments are files for add and try, and names for remove. --remove goes only with add
-     * and try; --amend and --fresh also go with remove and issuer. */
+     * and try; --amend and --fresh also go with remove and the lists. */
     edit->removals = input->removals;
     if (input->action == ADD || input->action == TRY) {
         edit->paths = input->arguments;
         edit->path_count = input->argument_count;
-    } else if (edit->removal_count > 0 || (input->action != REMOVE && input->action != ISSUER &&
-                                           (edit->amend || edit->fresh))) {
+    } else if (edit->removal_count > 0 ||
+               (input->action != REMOVE && !edits_a_list(input->action) &&
+                (edit->amend || edit->fresh))) {
         argp_error(state, "--remove, --amend and --fresh go with add or try");
     } else if (input->action == REMOVE) {
         edit->removals = (const char *const *)input->arguments;
         edit->removal_count = (uint32_t)input->argument_count;
     }
 
-    if (edit->path_count == 0 && (edit->kinds || edit->role || edit->url))
+    if (edit->path_count == 0 &&
+        (edit->kinds || edit->role || (edit->url && input->action != MIRROR)))
         argp_error(state, "--kind, --as and --url describe the files of add or try");
     if (edit->url && edit->path_count > 1)
         argp_error(state, "--url is for one file; write URL=FILE for each of several");
@@ -148,18 +186,34 @@ static void check_restricted(struct argp_state *state, struct input *input)
         argp_error(state, "expected restricted forbid|allow");
 }
 
-static void check_issuer(struct argp_state *state, struct input *input)
+static void check_lists(struct argp_state *state, struct input *input)
 {
     struct fc_issuer_edit *edit = &input->issuer;
-    if (input->action == ISSUER) {
+    struct fc_member_rule_edit *member = &input->member;
+    const enum action action = input->action;
+    edit->amend = input->edit.amend;
+    edit->fresh = input->edit.fresh;
+    if (action == ISSUER) {
         input->name = FC_ISSUERS_SECTION;
-        edit->amend = input->edit.amend;
-        edit->fresh = input->edit.fresh;
         fc_issuer_edit_check(edit, input->arguments, input->argument_count, state);
+    } else if (edits_a_list(action)) {
+        member->kind = action == MIRROR ? FC_SECTION_MIRRORS : FC_SECTION_IDENTITIES;
+        member->common = edit;
+        member->url = input->edit.url;
+        input->name = fc_member_section_name(member->kind);
+        fc_member_rule_check(member, input->arguments, input->argument_count, state);
     }
-    const bool adds = input->action == ISSUER && edit->action == FC_ISSUER_ADD;
-    if (!adds && (edit->name || edit->scheme_count > 0 || edit->key_file_count > 0))
-        argp_error(state, "--name, --scheme and --keys go with issuer add");
+    const bool adds = edit->action == FC_ISSUER_ADD;
+    if (!(adds && action == ISSUER) &&
+        (edit->key_file_count > 0 ||
+         (!(adds && action == MIRROR) && (edit->name || edit->scheme_count > 0))))
+        argp_error(state, "--name, --scheme and --keys go with issuer add, and the first two with "
+                          "mirror add");
+    if (!(adds && action == MIRROR) && member->max_age_ms > 0)
+        argp_error(state, "--max-age goes with mirror add");
+    if (!(adds && action == IDENTITY) &&
+        member->number_count + member->domain_count + member->did_count > 0)
+        argp_error(state, "--number, --domain and --did go with identity set");
 }
 
 static void check(struct argp_state *state)
@@ -168,11 +222,18 @@ static void check(struct argp_state *state)
     static const struct {
         int min, max;
         const char *usage;
-    } forms[] = {{1, INT_MAX, "add FILE..."},       {1, INT_MAX, "remove NAME..."},
-                 {0, INT_MAX, "try FILE..."},       {0, 0, "list"},
-                 {1, 1, "export FOLDER"},           {1, 1, "private on|off"},
-                 {1, 1, "restricted forbid|allow"}, {1, INT_MAX, "issuer add|remove|list"},
-                 {2, 2, "set SECTION FILE"},        {1, 1, "get SECTION"}};
+    } forms[] = {{1, INT_MAX, "add FILE..."},
+                 {1, INT_MAX, "remove NAME..."},
+                 {0, INT_MAX, "try FILE..."},
+                 {0, 0, "list"},
+                 {1, 1, "export FOLDER"},
+                 {1, 1, "private on|off"},
+                 {1, 1, "restricted forbid|allow"},
+                 {1, INT_MAX, "issuer add|remove|list"},
+                 {1, INT_MAX, "mirror add|remove|list"},
+                 {1, INT_MAX, "identity set|remove|list"},
+                 {2, 2, "set SECTION FILE"},
+                 {1, 1, "get SECTION"}};
 
     struct input *input = state->input;
     fc_cli_check_subcommand(state, input->action_name, actions);
@@ -184,7 +245,7 @@ static void check(struct argp_state *state)
     check_edit(state, input);
 
     /* Choose the section. `set` and `get` name it, and the default is the rule set. The three calls
-     * at the end replace that default for `private`, `restricted` and `issuer`. */
+     * at the end replace that default for the other subcommands. */
     const bool names_section = input->action == SET || input->action == GET;
     input->name = names_section ? input->arguments[0] : FC_RULESET_SECTION;
     const char *name = input->name;
@@ -193,7 +254,7 @@ static void check(struct argp_state *state)
         argp_error(state, "invalid section name: expected 1 to 64 of a-z, 0-9, \"-\" and \".\"");
     check_privacy(state, input);
     check_restricted(state, input);
-    check_issuer(state, input);
+    check_lists(state, input);
 }
 
 /* Returns the rule in force for the section `name`. The result's `held` is the rule's record, or
@@ -379,8 +440,7 @@ static enum fc_exit print_section(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
-/* Reads the FILE of `set SECTION FILE`, and validates it if the section is the issuers or the rule
- * set. */
+/* Reads the FILE of `set SECTION FILE`, and validates it if this release knows the section. */
 static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, struct fc_buf *data)
 {
     const char *path = input->arguments[1];
@@ -393,6 +453,14 @@ static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, 
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", path);
 
+    struct fc_member_section list = {0};
+    if (fc_member_section_named(input->name, &list.kind)) {
+        const bool is_valid = fc_member_section_parse(&list, fc_buf_span(data));
+        if (!is_valid)
+            fc_cli_warn(cli, "%s: %s", path, list.problem.text);
+        fc_member_section_finish(&list);
+        return is_valid ? FC_EXIT_OK : FC_EXIT_USAGE;
+    }
     if (strcmp(input->name, FC_ISSUERS_SECTION) == 0)
         return fc_issuers_check_file(cli, path, fc_buf_span(data));
     if (strcmp(input->name, FC_RULESET_SECTION) == 0 &&
@@ -418,14 +486,14 @@ static bool changes_rules(const struct fc_cli *cli, const struct fc_ruleset_draf
     return true;
 }
 
-/* Whether the subcommand has produced data to propose. `issuer` leaves the data empty if it only
- * lists, or changes nothing. */
+/* Whether the subcommand has produced data to propose. One that edits a list leaves the data empty
+ * if it only prints it, or changes nothing. */
 static bool has_proposal(const struct fc_cli *cli, enum action action,
                          const struct fc_ruleset_draft *draft)
 {
     if (action == ADD || action == REMOVE)
         return changes_rules(cli, draft);
-    if (action == ISSUER)
+    if (edits_a_list(action))
         return draft->data.len > 0;
     return action == SET || action == PRIVATE || action == RESTRICTED;
 }
@@ -454,6 +522,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = fc_issuers_list(cli, client);
     else if (action == ISSUER)
         status = fc_issuers_draft(cli, client, &input.issuer, &draft.data);
+    else if (action == MIRROR || action == IDENTITY)
+        status = fc_member_rule_run(cli, client, &input.member, &draft.data);
     else if (action == SET)
         status = read_section(cli, &input, &draft.data);
     else
@@ -475,7 +545,8 @@ const struct fc_command fc_command_rules = {
     .name = "rules",
     .args = "add FILE... | remove NAME... | try [FILE...] | list | export FOLDER | private on|off "
             "| restricted forbid|allow | issuer add DID|PARTICIPANT | issuer remove ISSUER | "
-            "issuer list | set SECTION FILE | get SECTION",
+            "issuer list | mirror add|remove MEMBER | mirror list | identity set|remove MEMBER | "
+            "identity list | set SECTION FILE | get SECTION",
     .summary = "Propose, try or print the federation's signed rules",
     .help =
         "add proposes SHACL shapes, vocabularies and JSON-LD contexts against which every node "
@@ -488,7 +559,10 @@ const struct fc_command fc_command_rules = {
         "proposes that nodes refuse to publish restricted offers. issuer add proposes to trust an "
         "issuer for the schemes given with --scheme: either a DID, which signs labels and needs "
         "--name and --keys, or a participant, which keeps a register. issuer remove proposes to "
-        "end that trust, and issuer list shows who has it. set and get propose and print any other "
+        "end that trust, and issuer list shows who has it. mirror add proposes that a member keeps "
+        "a copy of the public register at --url. identity set proposes all of a member's company "
+        "numbers, domains and DIDs, by which registers and labels find it. set and get propose and "
+        "print any other "
         "section of the rules; nodes pass it on even if they do not know its name.",
     .example = "fedcat rules add shapes.ttl --kind dataset --key alice.key",
     .options = options,

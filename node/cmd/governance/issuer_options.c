@@ -114,8 +114,8 @@ static enum fc_exit add_scheme(struct fc_cli *cli, struct fc_span text, struct f
     return FC_EXIT_OK;
 }
 
-static enum fc_exit read_schemes(const struct fc_issuer_edit *edit, struct fc_cli *cli,
-                                 struct fc_issuer *issuer)
+enum fc_exit fc_issuer_edit_read_schemes(const struct fc_issuer_edit *edit, struct fc_cli *cli,
+                                         struct fc_issuer *issuer)
 {
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < edit->scheme_count && status == FC_EXIT_OK; i++) {
@@ -214,7 +214,7 @@ enum fc_exit fc_issuer_edit_read(const struct fc_issuer_edit *edit, struct fc_cl
                                  struct fc_issuer *out)
 {
     *out = (struct fc_issuer){.id = edit->issuer, .name = edit->name};
-    enum fc_exit status = read_schemes(edit, cli, out);
+    enum fc_exit status = fc_issuer_edit_read_schemes(edit, cli, out);
     if (status != FC_EXIT_OK)
         return status;
     if (is_did(edit->issuer))

@@ -31,7 +31,16 @@ enum fc_exit fc_issuer_edit_read(const struct fc_issuer_edit *edit, struct fc_cl
                                  const struct fc_ledger *ledger, struct fc_arena *arena,
                                  struct fc_issuer *out);
 
+/* Adds the schemes of --scheme to the issuer. */
+enum fc_exit fc_issuer_edit_read_schemes(const struct fc_issuer_edit *edit, struct fc_cli *cli,
+                                         struct fc_issuer *issuer);
+
 /* issuers_draft.c */
+/* Gets the hash of the proposed section that --amend names. `path` is either that hash in
+ * hexadecimal, or a file with the proposal. */
+enum fc_exit fc_amended_section(struct fc_cli *cli, const char *path, const char *section,
+                                struct fc_hash *out);
+
 /* Applies the edit, and appends the encoded new list to `data`. Appends nothing if the same list is
  * already in force. */
 enum fc_exit fc_issuers_draft(struct fc_cli *cli, struct fc_client *client,

@@ -7,7 +7,6 @@
 #include "node/cmd/governance/issuers.h"
 #include "node/formats/vc_jwt/public_keys.h"
 #include "node/governance/governance.h"
-#include "node/governance/issuers_proposal.h"
 #include "node/governance/issuers_text.h"
 #include "store/core/rules/section.h"
 
@@ -24,11 +23,12 @@ struct draft {
     struct fc_issuers list;
 };
 
-/* Gets the hash of the proposed list that --amend names. `path` is either that hash in hexadecimal,
- * or a file with the proposal. Proposals reuse the format of a takedown record, and have the hash
- * in its `commitment` field. */
-static enum fc_exit proposal_hash(struct fc_cli *cli, const char *path, struct fc_hash *out)
+/* Proposals reuse the format of a takedown record, with the hash of the section's name as its `key`
+ * and that of the data as its `commitment`. */
+enum fc_exit fc_amended_section(struct fc_cli *cli, const char *path, const char *section,
+                                struct fc_hash *out)
 {
+    const struct fc_hash name = fc_key_hash(fc_span_str(section));
     struct fc_record_file file = {0};
     struct fc_takedown takedown;
     if (fc_cli_hash(path, out) == FC_OK)
@@ -37,12 +37,11 @@ static enum fc_exit proposal_hash(struct fc_cli *cli, const char *path, struct f
     if (err != FC_OK)
         return fc_governance_unread(cli, err, path);
     const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_TAKEDOWN);
-    const bool proposes = record && fc_takedown_parse(record, &takedown) == FC_OK &&
-                          fc_proposal_is_issuers(&takedown);
+    const bool proposes =
+        record && fc_takedown_parse(record, &takedown) == FC_OK && fc_hash_eq(&takedown.key, &name);
     fc_record_file_finish(&file);
     if (!proposes) {
-        fc_cli_warn(cli, "%s proposes no issuers: give a file that fedcat rules issuer wrote",
-                    path);
+        fc_cli_warn(cli, "%s proposes no %s: give a file that this command wrote", path, section);
         return FC_EXIT_USAGE;
     }
     *out = takedown.commitment;
@@ -53,7 +52,8 @@ static enum fc_exit load_amended(struct draft *draft, struct fc_client *client)
 {
     struct fc_hash hash;
     struct fc_error error;
-    const enum fc_exit status = proposal_hash(draft->cli, draft->edit->amend, &hash);
+    const enum fc_exit status =
+        fc_amended_section(draft->cli, draft->edit->amend, FC_ISSUERS_SECTION, &hash);
     if (status != FC_EXIT_OK)
         return status;
     if (fc_client_issuers(client, &hash, &draft->amended, &error) == FC_OK &&

@@ -34,8 +34,8 @@ static void print_text(const struct fc_issuers *issuers, const struct fc_ledger 
         puts("the charter is disputed: only what every later version of the list grants is shown, "
              "and counts");
     if (issuers->count == 0)
-        puts("there are no trusted issuers, so nothing is attested; propose one with fedcat rules "
-             "issuer add");
+        puts("there are no trusted issuers, so only mirrors can attest; propose one with fedcat "
+             "rules issuer add");
     for (uint32_t i = 0; i < issuers->count; i++) {
         fc_issuer_print(&issuers->items[i], NULL, "    ", stdout);
         fc_issuer_warnings(&issuers->items[i], ledger, fc_issuer_print_warning, stdout);

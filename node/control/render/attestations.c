@@ -15,6 +15,31 @@ static void put_time(struct fc_json *json, const char *key, uint64_t at_ms)
         fc_json_time(json, key, at_ms);
 }
 
+static void put_caveats(struct fc_json *json, unsigned caveats)
+{
+    if (caveats == 0)
+        return;
+    fc_json_array(json, "caveats");
+    for (unsigned i = 0; i < FC_CAVEATS; i++)
+        if (caveats >> i & 1)
+            fc_json_text(json, NULL, fc_caveat_name((enum fc_caveat)i));
+    fc_json_end(json);
+}
+
+static void put_mirror(struct fc_json *json, const struct fc_attestation *attestation,
+                       uint64_t now_ms)
+{
+    if (!attestation->mirror.url)
+        return;
+    fc_json_object(json, "mirror");
+    fc_json_hash(json, "participant", &attestation->participant);
+    put_text(json, "participant_name", attestation->mirror.keeper);
+    fc_json_text(json, "url", attestation->mirror.url);
+    put_time(json, "checked", attestation->mirror.checked_ms);
+    fc_json_bool(json, "stale", fc_attestation_is_stale(attestation, now_ms));
+    fc_json_end(json);
+}
+
 /* Writes the JSON members that the items of "attestations" and of "certifications" have in common.
  * A scheme is the standard that is attested. */
 static void put_certificate(struct fc_json *json, const struct fc_attestation *attestation,
@@ -34,6 +59,8 @@ static void put_certificate(struct fc_json *json, const struct fc_attestation *a
     put_text(json, "issuer_name", attestation->issuer_name);
     put_time(json, "valid_from", attestation->from_ms);
     put_time(json, "valid_until", attestation->until_ms);
+    put_caveats(json, fc_attestation_caveats(attestation, now_ms));
+    put_mirror(json, attestation, now_ms);
 }
 
 void fc_attestation_members_json(struct fc_json *json, const struct fc_attestation *attestation,
@@ -49,13 +76,6 @@ void fc_attestation_members_json(struct fc_json *json, const struct fc_attestati
     put_text(json, "scope", attestation->scope);
     if (attestation->edited)
         fc_json_bool(json, "edited_since", true);
-    if (attestation->caveats != 0) {
-        fc_json_array(json, "caveats");
-        for (unsigned i = 0; i < FC_CAVEATS; i++)
-            if (attestation->caveats >> i & 1)
-                fc_json_text(json, NULL, fc_caveat_name((enum fc_caveat)i));
-        fc_json_end(json);
-    }
     fc_json_hash(json, "participant", &attestation->participant);
     fc_json_text(json, "key", attestation->key);
     fc_json_hash(json, "key_hash", &key_hash);

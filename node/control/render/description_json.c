@@ -154,6 +154,9 @@ static void put_certificates(const struct writer *writer, const struct fc_descri
         put_text(
             writer, "state",
             fc_desc_validity_name(fc_desc_certificate_state(certificate, writer->files->now_ms)));
+        const struct fc_attestation *withdrawal = fc_attestations_find_withdrawal(
+            about->attestations, certificate->scheme, writer->files->now_ms);
+        put_text(writer, "withdrawn_by", withdrawal ? withdrawal->issuer_name : NULL);
         fc_json_end(writer->json);
     }
     fc_json_end(writer->json);

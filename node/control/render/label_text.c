@@ -31,8 +31,8 @@ static struct sentence sentence_with_detail(const struct fc_attestation *attesta
     if (attestation->problem == FC_PROBLEM_COPY)
         return (struct sentence){"The offer is issued by ",
                                  ", which your membership certificate does not name, so it counts "
-                                 "as a copy. Publish it in that member's feed, or ask the "
-                                 "governors to correct your certificate."};
+                                 "as a copy. Publish it in that member's feed. If it is yours, ask "
+                                 "the governors to record it with fedcat rules identity set."};
     /* The remaining problem is FC_PROBLEM_LIST_MISSING. */
     return (struct sentence){
         "The catalogue has no valid copy of the status list ",
@@ -64,6 +64,22 @@ static struct sentence sentence_of(const struct fc_attestation *attestation)
     case FC_PROBLEM_WITHDRAWN:
         text = "The issuer has withdrawn the row from its register. Ask the issuer to restore it.";
         break;
+    case FC_PROBLEM_ABSENT:
+        text = "The register no longer lists it. It counts again if it returns there.";
+        break;
+    case FC_PROBLEM_LIST_UNCHECKED:
+        text = "The mirror has not read the whole register without errors yet. Ask its keeper to "
+               "check fedcat source list.";
+        break;
+    case FC_PROBLEM_NOT_UNDERSTOOD:
+        text = "The label lists the offer with a type that this release does not understand, such "
+               "as gx:ComplianceEvidence. Ask the issuer for a label whose gx:compliantCredentials "
+               "give each credential its own type.";
+        break;
+    case FC_PROBLEM_TOO_MANY_DEPENDENCIES:
+        text = "The offer depends on more than 16,383 entries, labels and status lists, so nobody "
+               "can tell whether it still holds. Delete labels and links that you do not need.";
+        break;
     case FC_PROBLEM_OFFER_CHANGED:
         text = "The offer differs from the version that the label lists. Publish that version, or "
                "ask the issuer for a new label.";
@@ -73,7 +89,8 @@ static struct sentence sentence_of(const struct fc_attestation *attestation)
                "your membership certificate, or ask the issuer to correct the row.";
         break;
     case FC_PROBLEM_OWN_OFFER:
-        text = "No issuer may attest its own offers. Ask another issuer; see fedcat rules issuer "
+        text = "No issuer may attest its own offers, under any of its DIDs. Ask another issuer; "
+               "see fedcat rules issuer "
                "list.";
         break;
     case FC_PROBLEM_ISSUER_FROZEN:
@@ -111,7 +128,12 @@ const char *fc_label_explanation(const struct fc_attestation *attestation, uint6
         return NULL;
     if (state == FC_ATTESTATION_NOT_YET)
         (void)snprintf(out, FC_LABEL_TEXT_BYTES, "It will count from %s.",
-                       fc_date_text(attestation->from_ms, date));
+                       fc_date_text(fc_attestation_start_ms(attestation), date));
+    else if (state == FC_ATTESTATION_EXPIRED && fc_attestation_is_stale(attestation, now_ms))
+        (void)snprintf(out, FC_LABEL_TEXT_BYTES,
+                       "The mirror last checked the register at %s, which is too long ago. Ask its "
+                       "keeper to check fedcat source list.",
+                       fc_date_text(attestation->mirror.checked_ms, date));
     else if (state == FC_ATTESTATION_EXPIRED)
         (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s expired at %s. Ask the issuer to renew it.",
                        attestation->list_ms > 0 ? "The label or its status list" : "It",
@@ -122,6 +144,20 @@ const char *fc_label_explanation(const struct fc_attestation *attestation, uint6
     else
         (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s", sentence.before);
     return out;
+}
+
+const char *fc_caveat_explanation(enum fc_caveat caveat)
+{
+    static const char *const texts[FC_CAVEATS] = {
+        [FC_CAVEAT_VIA_SERVICE] = "It is for the service, not for this size itself.",
+        [FC_CAVEAT_ISSUER_EXPIRED] = "The issuer's membership has expired.",
+        [FC_CAVEAT_ISSUER_SILENT] = "The issuer's node is silent, so a withdrawal may be missing.",
+        [FC_CAVEAT_ISSUER_KEYS_IMPOSED] = "The governors have set the issuer's keys.",
+        [FC_CAVEAT_EDITED] =
+            "The offer was edited since it was listed. Ask the issuer to accept that.",
+        [FC_CAVEAT_OFFER_UNSEEN] = "The issuer listed the offer without having seen it.",
+        [FC_CAVEAT_MATCHED_BY_NAME] = "Only its title connects the offer with the register."};
+    return texts[caveat];
 }
 
 /* -- alerts ------------------------------------------------------------------------------------ */

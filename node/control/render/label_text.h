@@ -29,4 +29,7 @@ void fc_label_alerts_json(struct fc_json *json, const struct fc_label_alerts *al
 /* Writes a member by the schema "LabelLosses" of openapi.json, unless there are none. */
 void fc_label_losses_json(struct fc_json *json, const char *name, struct fc_label_losses *losses);
 
+/* Returns a sentence for the provider. */
+const char *fc_caveat_explanation(enum fc_caveat caveat);
+
 #endif

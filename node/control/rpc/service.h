@@ -124,6 +124,10 @@ enum {
     X(VIOLATIONS, violations, 71, false)        /* [participant or nil, source, rows] -> [JSON] */ \
     X(ISSUERS, issuers, 72, false)              /* [] -> [state, the issuers that count, written   \
                                                    as a section] */                                \
+    X(MIRRORS, mirrors, 97, false)              /* [] -> [the mirrors that count, as a section] */ \
+    X(ROW_HOLDERS, row_holders, 98, false)      /* [[[name, website, number...]...]] -> [the       \
+                                                   member that each is, or zero...] */             \
+    X(LINKED_DIGEST, linked_digest, 99, false)  /* [participant, H(key)] -> [digest or zero] */    \
     X(PENDING_OFFERS, pending_offers, 73, false) /* [] -> [about how many wait for a batch] */     \
     X(EXTRAS, extras, 74, false)                /* [participant, H(key), 1?] -> [supplement,       \
                                                    attestations, provenance?] */                        \
@@ -161,6 +165,8 @@ enum {
     X(RULESET, ruleset, 64, false)              /* [] -> [hash of the rule set, or zero] */        \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */
+
+enum { FC_ROW_HOLDERS_MAX = 200 }; /* rows in one request */
 
 enum fc_verb {
 #define FC_VERB_ENUM(name, handler, number, writes) FC_VERB_##name = number,

@@ -369,6 +369,7 @@ enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t wall_ms)
     upkeep->was_allowed = verdict.is_allowed;
     tell_endings(upkeep, now_ms);
     fc_label_reminder_run(&upkeep->labels, upkeep->service, upkeep->log, now_ms);
+    fc_identity_watch_run(&upkeep->identities, upkeep->service, upkeep->log, pause_ms, now_ms);
     enum fc_err err = keep_descriptor(upkeep, now_ms);
     if (err == FC_OK && verdict.is_allowed) {
         err = fc_group_keeper_run(&upkeep->groups, upkeep->changes, pause_ms, now_ms);

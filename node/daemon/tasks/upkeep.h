@@ -6,6 +6,7 @@
 #include "node/daemon/tasks/clone_watch.h"
 #include "node/daemon/tasks/group_refresh.h"
 #include "node/daemon/tasks/heartbeat.h"
+#include "node/daemon/tasks/identity_watch.h"
 #include "node/daemon/tasks/label_reminder.h"
 #include "node/daemon/tasks/rules_republish.h"
 #include "node/state/config/config.h"
@@ -19,6 +20,7 @@ struct fc_upkeep {
     struct fc_rules_carrier rules;
     struct fc_group_keeper groups;
     struct fc_label_reminder labels;
+    struct fc_identity_watch identities;
     struct fc_clone_watch clones;
     uint64_t start_ms, next_ms, descriptor_next_ms;
     /* The last descriptor that was signed here, when, and how long another one may then stand. */

@@ -139,10 +139,32 @@ static enum fc_err add_row(struct reader *reader, uint64_t record, const struct 
     return err == FC_E_FORMAT ? FC_OK : err;
 }
 
+static enum fc_err add_register_row(struct reader *reader, const struct fc_json_value *row)
+{
+    const uint64_t record = ++reader->list->records;
+    const char *holder = fc_json_get_text(row, "Holder");
+    struct fc_error fault = {0};
+    const enum fc_err err =
+        fc_row_table_add(&reader->table, record, row, &(struct fc_default_cell){0}, &fault);
+    if (err == FC_E_FORMAT)
+        fail_record(reader, record, holder ? holder : "no holder", fault.text);
+    return err == FC_E_FORMAT ? FC_OK : err;
+}
+
+static enum fc_err set_kind(struct reader *reader, const char *kind)
+{
+    reader->list->is_register = reader->table.is_register = strcmp(kind, "register") == 0;
+    if (reader->list->is_register || (reader->sink && strcmp(kind, "offers") == 0))
+        return FC_OK;
+    return fc_error_set(reader->error, FC_E_FORMAT,
+                        "the mapping %s is of the kind \"%.40s\", not %s\"register\"",
+                        reader->list->settings.mapping, kind, reader->sink ? "\"offers\" or " : "");
+}
+
 static enum fc_err add_service(struct reader *reader, const struct fc_json_value *row)
 {
     struct fc_price_list *list = reader->list;
-    if (list->settings.service || fc_json_kind(row) != FC_JSON_OBJECT)
+    if (list->is_register || list->settings.service || fc_json_kind(row) != FC_JSON_OBJECT)
         return FC_OK;
     const char *id = fc_json_get_text(row, "ID");
     struct fc_buf key = {0};
@@ -160,17 +182,16 @@ static enum fc_err on_result(void *ctx, const char *tag, const struct fc_json_va
     struct fc_price_list *list = reader->list;
     const struct fc_json_value *value = fc_json_at(result, 1);
     if (strcmp(tag, "row") == 0)
-        return add_row(reader, ++list->records, value);
+        return list->is_register ? add_register_row(reader, value)
+                                 : add_row(reader, ++list->records, value);
     if (strcmp(tag, "service") == 0)
         return add_service(reader, value);
     if (strcmp(tag, "unrecognised") == 0)
         return fc_error_set(reader->error, FC_E_FORMAT,
                             "the mapping %s does not recognise response %" PRId64 " of %u",
                             list->settings.mapping, fc_json_as_int(value), list->response_count);
-    if (strcmp(tag, "kind") == 0 && strcmp(text_at(result, 1), "offers") != 0)
-        return fc_error_set(reader->error, FC_E_FORMAT,
-                            "the mapping %s is of the kind \"%.40s\", not \"offers\"",
-                            list->settings.mapping, text_at(result, 1));
+    if (strcmp(tag, "kind") == 0)
+        return set_kind(reader, text_at(result, 1));
     if (strcmp(tag, "fail") == 0) {
         fail_record(reader, ++list->records, text_at(result, 2), text_at(result, 1));
     } else if (strcmp(tag, "skip") == 0) {
@@ -281,8 +302,6 @@ static enum fc_err read_rows(struct reader *reader)
     for (size_t i = 0; i < table->row_count && err == FC_OK; i++)
         settle_as_failed(reader, &table->rows[i],
                          "its row gave no offer of its own: check its \"ID\" and \"Title\"");
-    for (size_t i = 0; i < table->column_count; i++)
-        fc_buf_format(&list->columns, "%s\n", table->headings[i]);
     return err == FC_OK && reader->is_refused ? FC_E_FORMAT : err;
 }
 
@@ -339,8 +358,14 @@ enum fc_err fc_mapped_list_read(struct fc_price_list *list, bool is_saved,
     enum fc_err err = input.failed ? FC_E_NOMEM : run_mapping(settings, run, error);
     fc_buf_finish(&input);
     reader.cache = list->cache_path ? fc_row_cache_open(list->cache_path) : NULL;
-    if (err == FC_OK && list->failed + list->skips.count + reader.table.row_count > 0)
+    if (err == FC_OK && list->is_register) {
+        list->register_rows = reader.offers = reader.table.row_count;
+        err = reader.offers > 0 ? fc_row_table_write(&reader.table, &list->register_sheet) : FC_OK;
+    } else if (err == FC_OK && list->failed + list->skips.count + reader.table.row_count > 0) {
         err = read_rows(&reader);
+    }
+    for (size_t i = 0; i < reader.table.column_count; i++)
+        fc_buf_format(&list->columns, "%s\n", reader.table.headings[i]);
     fc_row_cache_close(reader.cache, err == FC_OK && reader.offers > 0);
     if (err == FC_OK && reader.offers == 0)
         err = explain_no_rows(list, error);

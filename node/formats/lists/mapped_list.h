@@ -16,10 +16,11 @@ FC_MUST_USE enum fc_err fc_mapped_list_requests(const struct fc_list_settings *s
                                                 fc_list_request_each *each, void *ctx,
                                                 struct fc_error *error);
 
-/* Turns the list's responses into documents, and sets its results. A record that fails is noted
- * there. Returns FC_E_FORMAT with a message if the list as a whole is unusable: a response is not
- * recognised, the mapping fails, or no row results. Also returns the errors of the sink and of
- * fc_jq_run. `is_saved` says that the responses are from files. */
+/* Turns the list's responses into documents, or into the sheet of a register, and sets its results.
+ * A record that fails is noted there. Returns FC_E_FORMAT with a message if the list as a whole is
+ * unusable: a response is not recognised, the mapping fails, or no row results. Also returns the
+ * errors of the sink and of fc_jq_run. `is_saved` says that the responses are from files. Without a
+ * sink, it must be a register. */
 FC_MUST_USE enum fc_err fc_mapped_list_read(struct fc_price_list *list, bool is_saved,
                                             const struct fc_list_sink *sink,
                                             struct fc_error *error);

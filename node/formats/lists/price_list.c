@@ -20,6 +20,7 @@ void fc_price_list_finish(struct fc_price_list *list)
     list->cache_path = NULL;
     fc_buf_finish(&list->responses);
     fc_buf_finish(&list->columns);
+    fc_buf_finish(&list->register_sheet);
     finish_notes(&list->failures);
     finish_notes(&list->skips);
     finish_notes(&list->warnings);
@@ -101,6 +102,10 @@ void fc_price_list_warn(struct fc_price_list *list, const char *text)
 
 void fc_price_list_json(struct fc_json *json, const struct fc_price_list *list)
 {
+    if (list->is_register) {
+        fc_json_uint(json, "waiting_rows", list->waiting_rows);
+        fc_json_uint(json, "ended_rows", list->ended_rows);
+    }
     fc_json_object(json, "skipped_records");
     for (size_t i = 0; i < list->skips.count; i++)
         fc_json_uint(json, list->skips.items[i].text, list->skips.items[i].count);

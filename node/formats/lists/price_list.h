@@ -49,7 +49,20 @@ struct fc_price_list {
     uint64_t failed;
     struct fc_list_notes failures, skips, warnings;
     struct fc_buf columns; /* the headings that any row has filled, each on a line */
+
+    /* For a mapping of the kind "register", which gives a CSV file instead of documents. Its import
+     * counts the rows whose holder is no member, and the absent ones that it ended or kept. */
+    bool is_register;
+    struct fc_buf register_sheet;
+    uint64_t register_rows, waiting_rows, ended_rows, kept_rows;
 };
+
+/* Whether every record that the list announces was read, and no other. */
+static inline bool fc_price_list_is_complete(const struct fc_price_list *list)
+{
+    return list->failed == 0 && !list->lacks_pages &&
+           (list->announced == 0 || list->announced == list->records);
+}
 
 void fc_price_list_finish(struct fc_price_list *list);
 
@@ -73,7 +86,8 @@ void fc_price_list_fail(struct fc_price_list *list, const char *record, const ch
 void fc_price_list_skip(struct fc_price_list *list, const char *reason);
 void fc_price_list_warn(struct fc_price_list *list, const char *text);
 
-/* Adds the members "skipped_records" and "warnings" to the open object. */
+/* Adds the members "skipped_records" and "warnings", and a register's counts, to the open object.
+ */
 void fc_price_list_json(struct fc_json *json, const struct fc_price_list *list);
 
 #endif

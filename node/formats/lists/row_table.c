@@ -129,7 +129,7 @@ enum fc_err fc_row_table_add(struct fc_row_table *table, uint64_t record,
 {
     const char *cells[FC_ROW_TABLE_COLUMNS_MAX] = {0};
     struct fc_table_row added = {.record = record};
-    enum fc_err err = read_id(table, row, &added.id, error);
+    enum fc_err err = table->is_register ? FC_OK : read_id(table, row, &added.id, error);
     if (err == FC_OK)
         err = fill_cells(table, row, cells, error);
     for (; err == FC_OK && defaults->heading; defaults++)
@@ -142,7 +142,7 @@ enum fc_err fc_row_table_add(struct fc_row_table *table, uint64_t record,
     if (!added.cells || !fc_list_room_of(table->rows, table->row_count))
         return FC_E_NOMEM;
     memcpy((void *)added.cells, (const void *)cells, added.cell_count * sizeof *cells);
-    err = note_id(table, &added);
+    err = table->is_register ? FC_OK : note_id(table, &added);
     if (err == FC_OK)
         table->rows[table->row_count++] = added;
     return err;
@@ -152,9 +152,12 @@ enum fc_err fc_row_table_write(const struct fc_row_table *table, struct fc_buf *
 {
     struct fc_table_writer writer = {.separator = ','};
     fc_table_writer_row(&writer, table->headings, table->column_count);
-    for (size_t i = 0; i < table->row_count; i++) {
+    uint64_t record = 1;
+    for (size_t i = 0; i < table->row_count; i++, record++) {
         const struct fc_table_row *row = &table->rows[i];
         const char *cells[FC_ROW_TABLE_COLUMNS_MAX] = {0};
+        for (; table->is_register && record < row->record; record++)
+            fc_table_writer_row(&writer, cells, table->column_count);
         if (!row->is_repeated)
             memcpy((void *)cells, (const void *)row->cells, row->cell_count * sizeof *cells);
         fc_table_writer_row(&writer, cells, table->column_count);

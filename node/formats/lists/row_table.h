@@ -19,6 +19,7 @@ struct fc_table_row {
 };
 
 struct fc_row_table { /* all zero is empty */
+    bool is_register; /* rows need no ID, and each is written at its record's number */
     struct fc_arena arena;
     const char *headings[FC_ROW_TABLE_COLUMNS_MAX];
     size_t column_count;
@@ -42,7 +43,8 @@ FC_MUST_USE enum fc_err fc_row_table_add(struct fc_row_table *table, uint64_t re
                                          const struct fc_default_cell *defaults,
                                          struct fc_error *error);
 
-/* Appends the headings and all rows, so that row i of the table is row i + 2 of the file. */
+/* Appends the headings and all rows, so that row i of the table is row i + 2 of the file. For a
+ * register, record N is row N + 1. */
 FC_MUST_USE enum fc_err fc_row_table_write(const struct fc_row_table *table, struct fc_buf *out);
 
 #endif

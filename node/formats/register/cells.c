@@ -9,6 +9,7 @@
 #include "store/model/codes/schemes.h"
 #include "store/util/ascii.h"
 #include "store/util/limits.h"
+#include "store/util/text.h"
 #include "store/util/url.h"
 
 #define DAY_LENGTH (sizeof "2027-03-31" - 1)
@@ -223,6 +224,100 @@ static const char *read_url(struct fc_register_sheet *sheet, struct fc_register_
     return url;
 }
 
+/* Only the host identifies a holder, and a page's path changes more often. */
+static const char *read_website(struct fc_register_sheet *sheet, struct fc_register_place at)
+{
+    char domain[FC_IDENTITY_VALUE_BYTES], url[sizeof "https://" + sizeof domain];
+    const char *text = read_text(sheet, at);
+    const struct fc_cell *cell = cell_of(sheet, at);
+    if (!text || !cell)
+        return NULL;
+    const char *const candidates[] = {text,
+                                      cell->link ? fc_workbook_text(&sheet->book, cell->link) : ""};
+    for (size_t i = 0; i < sizeof candidates / sizeof candidates[0]; i++) {
+        const struct fc_span whole = fc_span_str(candidates[i]);
+        const struct fc_span host = fc_url_is_web(whole)
+                                        ? fc_url_host(whole)
+                                        : fc_span(whole.data, strcspn(candidates[i], "/?#"));
+        if (fc_identity_normalise(FC_IDENTITY_DOMAIN, host, domain)) {
+            (void)snprintf(url, sizeof url, "https://%s", domain);
+            return fc_sheet_copy_text(&sheet->memory, fc_span_str(url));
+        }
+    }
+    fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "invalid_url",
+                             "\"%.80s\" is not a website: write one address in ASCII, such as "
+                             "https://example.eu",
+                             text);
+    return NULL;
+}
+
+/* Returns the kind of number that a heading such as "VAT ID" stands for, or NULL. */
+static const char *kind_in_heading(const char *heading)
+{
+    static const char *const kinds[][2] = {{"vat", "vat"},     {"tva", "vat"},    {"ust", "vat"},
+                                           {"umsatz", "vat"},  {"lei", "lei"},    {"uei", "uei"},
+                                           {"siren", "siren"}, {"siret", "siren"}};
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+        if (strcasestr(heading, kinds[i][0]))
+            return kinds[i][1];
+    return NULL;
+}
+
+/* A SIRET begins with its company's SIREN, and a spreadsheet drops the leading zeros of both. */
+static void shorten_to_siren(char *number)
+{
+    enum { SIREN_DIGITS = 9, SITE_DIGITS = 5 };
+    char *digits = number + strlen("siren:");
+    size_t len = strlen(digits);
+    if (len > SIREN_DIGITS + 2)
+        len -= SITE_DIGITS;
+    if (len > SIREN_DIGITS)
+        return;
+    memmove(digits + SIREN_DIGITS - len, digits, len);
+    memset(digits, '0', SIREN_DIGITS - len);
+    digits[SIREN_DIGITS] = '\0';
+}
+
+static bool read_company_number(struct fc_span text, const char *kind,
+                                char out[FC_IDENTITY_VALUE_BYTES])
+{
+    char prefixed[FC_IDENTITY_VALUE_BYTES];
+    if (fc_identity_normalise(FC_IDENTITY_NUMBER, text, out))
+        return true;
+    if (!kind || text.len > sizeof prefixed / 2)
+        return false;
+    (void)snprintf(prefixed, sizeof prefixed, "%s:%.*s", kind, (int)text.len, text.data);
+    const bool is_valid = fc_identity_normalise(FC_IDENTITY_NUMBER, fc_span_str(prefixed), out);
+    if (is_valid && strcmp(kind, "siren") == 0)
+        shorten_to_siren(out);
+    return is_valid;
+}
+
+static void read_company_numbers(struct fc_register_sheet *sheet, struct fc_register_place at)
+{
+    struct fc_identity_values *numbers = &at.line->row.company_numbers;
+    const char *list = read_text(sheet, at);
+    if (!list)
+        return;
+    const char *kind =
+        kind_in_heading(fc_workbook_text(&sheet->book, at.line->layout->headings[at.column]->text));
+    for (list += strspn(list, ",;|\n "); *list; list += strspn(list, ",;|\n ")) {
+        const struct fc_span text = fc_span(list, strcspn(list, ",;|\n"));
+        char number[FC_IDENTITY_VALUE_BYTES];
+        list += text.len;
+        if (numbers->count == FC_IDENTITY_VALUES_MAX || !read_company_number(text, kind, number)) {
+            fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "unknown_value",
+                                     "\"%.*s\" is not a company number: write up to %d, each "
+                                     "beginning with vat:, lei:, siren: or uei:",
+                                     (int)fc_utf8_fit(text, 80), text.data, FC_IDENTITY_VALUES_MAX);
+            return;
+        }
+        const char *copy = fc_sheet_copy_text(&sheet->memory, fc_span_str(number));
+        if (copy)
+            numbers->items[numbers->count++] = copy;
+    }
+}
+
 static bool begins_iri(const char *text)
 {
     const struct fc_span start = fc_span(text, strnlen(text, strlen("https://x")));
@@ -302,4 +397,6 @@ void fc_register_cells_read(struct fc_register_sheet *sheet, struct fc_register_
     row->scope = read_text(sheet, place(line, FC_REGISTER_SCOPE));
     row->number = read_text(sheet, place(line, FC_REGISTER_NUMBER));
     row->url = read_url(sheet, place(line, FC_REGISTER_URL));
+    read_company_numbers(sheet, place(line, FC_REGISTER_COMPANY_NUMBER));
+    row->website = read_website(sheet, place(line, FC_REGISTER_WEBSITE));
 }

@@ -57,11 +57,16 @@ static bool read_headings(const struct fc_register_sheet *sheet, struct fc_regis
         const char *text = fc_workbook_text(book, cell->text);
         const enum fc_register_column column = fc_register_words_column(text);
         if (column == FC_REGISTER_COLUMNS) {
-            fc_register_report_row(sheet, row, cell, FC_REGISTER_WARNING, "unknown_column",
+            const bool is_mapped = sheet->options.is_mapped;
+            fc_register_report_row(sheet, row, cell,
+                                   is_mapped ? FC_REGISTER_ERROR : FC_REGISTER_WARNING,
+                                   "unknown_column",
                                    "the column \"%.80s\" is not imported. The headings are: "
                                    "holder, scheme, status, service, offers, valid from, valid "
-                                   "until, scope, number, url",
+                                   "until, scope, number, url, company number, website",
                                    text);
+            if (is_mapped)
+                return false;
         } else if (layout->headings[column]) {
             fc_register_report_row(
                 sheet, row, cell, FC_REGISTER_ERROR, "duplicate_column",

@@ -21,6 +21,8 @@ enum fc_register_column {
     FC_REGISTER_SCOPE,
     FC_REGISTER_NUMBER,
     FC_REGISTER_URL,
+    FC_REGISTER_COMPANY_NUMBER,
+    FC_REGISTER_WEBSITE,
     FC_REGISTER_COLUMNS /* also means an unknown column, or the whole row */
 };
 
@@ -49,6 +51,9 @@ struct fc_register_sheet_options {
     const struct fc_code *scheme; /* of all rows, or NULL if each names its own */
     const char *encoding;         /* of a CSV file, or NULL to detect it */
     enum fc_sheet_dates dates;
+    /* A mapping has made the sheet, with record N in row N + 1. An unknown heading is then an
+     * error. */
+    bool is_mapped;
     void *ctx;
     void (*problem)(void *ctx, const struct fc_sheet_problem *problem);
 };
@@ -82,6 +87,10 @@ struct fc_register_place {
 void fc_register_sheet_report(const struct fc_register_sheet *sheet, struct fc_register_place place,
                               enum fc_register_severity severity, const char *code,
                               const char *format, ...) __attribute__((format(printf, 5, 6)));
+
+/* Writes where a problem of a mapped sheet is, as in "record 12, Scheme". */
+void fc_register_format_record(const struct fc_sheet_problem *problem,
+                               char out[FC_SHEET_PLACE_BYTES]);
 
 /* Whether `scheme` is an edition or a level of `wanted`, so that a sheet for `wanted` may list
  * it. */

@@ -64,6 +64,15 @@ void fc_register_sheet_report(const struct fc_register_sheet *sheet, struct fc_r
     deliver(sheet, found, severity, code, message);
 }
 
+void fc_register_format_record(const struct fc_sheet_problem *problem,
+                               char out[FC_SHEET_PLACE_BYTES])
+{
+    out[0] = '\0';
+    if (problem->row > 1)
+        (void)snprintf(out, FC_SHEET_PLACE_BYTES, "record %u%s%.80s", problem->row - 1,
+                       problem->heading[0] ? ", " : "", problem->heading);
+}
+
 void fc_register_report_row(const struct fc_register_sheet *sheet, size_t row,
                             const struct fc_cell *cell, enum fc_register_severity severity,
                             const char *code, const char *format, ...)

@@ -21,7 +21,10 @@ void fc_register_sheet_write_headings(struct fc_table_writer *writer)
 enum fc_err fc_register_sheet_write_row(struct fc_table_writer *writer,
                                         const struct fc_register_row *row, const char *holder)
 {
-    struct fc_buf offers = {0};
+    struct fc_buf offers = {0}, numbers = {0};
+    for (uint32_t i = 0; i < row->company_numbers.count; i++)
+        fc_buf_format(&numbers, "%s%s", i > 0 ? "; " : "", row->company_numbers.items[i]);
+    fc_buf_append(&numbers, "", 1);
     for (uint32_t i = 0; i < row->offer_count; i++)
         fc_buf_format(&offers, "%s%s", i > 0 ? "\n" : "", row->offers[i].key);
     fc_buf_append(&offers, "", 1);
@@ -35,10 +38,13 @@ enum fc_err fc_register_sheet_write_row(struct fc_table_writer *writer,
         [FC_REGISTER_VALID_UNTIL] = row->valid_until,
         [FC_REGISTER_SCOPE] = row->scope,
         [FC_REGISTER_NUMBER] = row->number,
-        [FC_REGISTER_URL] = row->url};
-    const enum fc_err err = fc_buf_check(&offers);
+        [FC_REGISTER_URL] = row->url,
+        [FC_REGISTER_COMPANY_NUMBER] = (const char *)numbers.data,
+        [FC_REGISTER_WEBSITE] = row->website};
+    const enum fc_err err = numbers.failed ? FC_E_NOMEM : fc_buf_check(&offers);
     if (err == FC_OK)
         fc_table_writer_row(writer, cells, FC_REGISTER_COLUMNS);
     fc_buf_finish(&offers);
+    fc_buf_finish(&numbers);
     return err;
 }

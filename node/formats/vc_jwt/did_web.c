@@ -6,6 +6,7 @@
 
 #include "store/util/ascii.h"
 #include "store/util/limits.h"
+#include "store/util/url.h"
 
 enum { HTTPS_PORT = 443, HOST_BYTES_MAX = 253 };
 
@@ -209,7 +210,8 @@ bool fc_did_web_is_vouched(const char *did, struct fc_span url)
         (!read_did(url, &url_location) && !read_url(url, &url_location, &covers_host)))
         return false;
     return did_location.port == url_location.port &&
-           strcmp(did_location.host, url_location.host) == 0 &&
+           fc_span_eq(fc_host_without_www(fc_span_str(did_location.host)),
+                      fc_host_without_www(fc_span_str(url_location.host))) &&
            (covers_host || fc_span_eq(fc_span(did_location.path, did_location.len),
                                       fc_span(url_location.path, url_location.len)));
 }

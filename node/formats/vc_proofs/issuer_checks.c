@@ -29,19 +29,30 @@ static enum fc_err verify_with_listed_keys(struct fc_span credential,
     return FC_E_SIGNATURE;
 }
 
+/* The part of a web address from its host on, without "www.". */
+static struct fc_span from_host(struct fc_span url)
+{
+    const struct fc_span host = fc_host_without_www(fc_url_host(url));
+    return fc_span_from(url, (size_t)(host.data - url.data));
+}
+
 /* Whether a participant controls the issuer `id`. `certified` is the DID or URL in the
  * participant's certificate. The issuer must be either a DID that `certified` controls, or a URL
  * below `certified`. */
 static bool speaks_for(struct fc_span certified, const char *id)
 {
-    const struct fc_span wanted = fc_span_str(id);
+    const struct fc_span url = fc_span_str(id);
     if (fc_did_is_vouched(id, certified))
         return true;
-    if (!fc_url_is_web(certified) || !fc_span_begins(wanted, certified))
+    if (!fc_url_is_web(certified) || fc_url_host(certified).len == 0 || fc_url_host(url).len == 0 ||
+        !fc_span_begins(url, fc_span(certified.data, fc_url_scheme_len(certified))))
         return false;
+    const struct fc_span prefix = from_host(certified), wanted = from_host(url);
     /* The prefix must end at a boundary, so that https://a.org does not match
      * https://a.org.example. */
-    return fc_span_ends(certified, "/") || id[certified.len] == '/' || id[certified.len] == '#';
+    return fc_span_begins(wanted, prefix) &&
+           (fc_span_ends(prefix, "/") ||
+            (wanted.len > prefix.len && strchr("/#", wanted.data[prefix.len])));
 }
 
 const struct fc_issuer_checks fc_issuer_checks = {verify_with_listed_keys, fc_status_list_decode,

@@ -4,9 +4,9 @@
  * key must be "sealed", that is, protected by a passphrase, which the child reads from its standard
  * input.
  *
- * A pending record takes one command, `fedcat review`. A new decision takes two: `revoke` or
- * `takedown` writes a signed draft, and `review` then submits it, or queues it in to-sign.fcr for
- * the other governors. */
+ * A pending record takes one command, `fedcat review`. A new decision takes two: `revoke`,
+ * `takedown` or `rules` writes a signed draft, and `review` then submits it, or queues it in
+ * to-sign.fcr for the other governors. */
 #include <inttypes.h>
 #include <pthread.h>
 #include <stdarg.h>
@@ -171,7 +171,10 @@ static void run_job(void *arg)
 {
     struct job *job = arg;
     pthread_mutex_lock(&signing_mutex);
-    if (run_command(job) && job->draft_path)
+    /* `rules` succeeds without a draft if nothing would change. */
+    if (run_command(job) && job->draft_path && job->run.output.len == 0)
+        job->run.status = FC_EXIT_REFUSED;
+    else if (job->err == FC_OK && job->run.status == FC_EXIT_OK && job->draft_path)
         review_draft(job);
     if (job->draft_path)
         unlink(job->draft_path);
@@ -445,6 +448,25 @@ static void post_decline(struct fc_http_call *call)
     sign_or_decline(call, "--decline");
 }
 
+/* Creates the job for a command that drafts a decision on the participant that the path names.
+ * Returns NULL if it has answered the call with an error. */
+static struct job *create_drafting_job(struct fc_http_call *call, const char *command,
+                                       const char *reason_option, struct fc_hash *participant)
+{
+    if (!fc_http_param_hash(call, "participant", participant))
+        return NULL;
+    struct job *job = create_signing_job(call, command, reason_option);
+    if (!job)
+        return NULL;
+    job->draft_path = fc_home_path(job->home, "review-draft.fcr");
+    if (!job->draft_path) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return NULL;
+    }
+    add_argument(job, "--out=%s", job->draft_path);
+    return job;
+}
+
 /* Drafts and signs a decision on the participant that the path names, by running
  *
  * fedcat COMMAND [REASON_OPTION=REASON] [OPTION] -- PARTICIPANT [ENTRY_KEY]
@@ -455,18 +477,9 @@ static void draft_decision(struct fc_http_call *call, const char *command, const
                            const char *reason_option, struct fc_span entry_key)
 {
     struct fc_hash participant;
-    if (!fc_http_param_hash(call, "participant", &participant))
-        return;
-    struct job *job = create_signing_job(call, command, reason_option);
+    struct job *job = create_drafting_job(call, command, reason_option, &participant);
     if (!job)
         return;
-    job->draft_path = fc_home_path(job->home, "review-draft.fcr");
-    if (!job->draft_path) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
-        return;
-    }
-
-    add_argument(job, "--out=%s", job->draft_path);
     if (option[0])
         add_argument(job, "%s", option);
     add_argument(job, "--");
@@ -495,6 +508,28 @@ static void post_remove(struct fc_http_call *call)
 static void post_unfreeze(struct fc_http_call *call)
 {
     draft_decision(call, "revoke", "--lift", NULL, fc_span_str(""));
+}
+
+/* Proposes all of a member's identities. Without any, it proposes to remove them. */
+static void post_identity(struct fc_http_call *call)
+{
+    static const char *const names[] = {"number", "domain", "did"};
+    struct fc_hash participant;
+    bool has_values = false;
+    struct job *job = create_drafting_job(call, "rules", "--reason", &participant);
+    if (!job)
+        return;
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        struct fc_span values;
+        if (!fc_http_query(call, names[i], &values) || values.len == 0)
+            continue;
+        add_argument(job, "--%s=%.*s", names[i], (int)values.len, (const char *)values.data);
+        has_values = true;
+    }
+    add_argument(job, "identity");
+    add_argument(job, "%s", has_values ? "set" : "remove");
+    add_argument(job, "%s", fc_hex_of(&participant));
+    fc_http_work(call, run_job, reply_with_review);
 }
 
 /* Drafts a takedown, or lifts one if `option` is "--lift". The path has only the hash of the
@@ -542,6 +577,8 @@ static const struct fc_http_route routes[] = {
      BODY_BYTES, SIGNING},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/remove", post_remove, BODY_BYTES,
      SIGNING},
+    {FC_HTTP_POST, "/v1/account/review/participants/{participant}/identity", post_identity,
+     BODY_BYTES, SIGNING},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/entries/{key}/takedown",
      post_takedown, BODY_BYTES, SIGNING},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/entries/{key}/lift", post_lift,

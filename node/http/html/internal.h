@@ -17,8 +17,8 @@ enum {
                      1 << FC_FACET_PLACE | 1 << FC_FACET_CONFORMS | 1 << FC_FACET_RESTRICTED |
                      1 << FC_FACET_CATEGORY | 1 << FC_FACET_CERTIFIED | 1 << FC_FACET_HOSTING_ONLY |
                      1 << FC_FACET_JURISDICTION_ONLY | 1 << FC_FACET_EXIT | 1 << FC_FACET_PRICE |
-                     1 << FC_FACET_ATTESTED | 1 << FC_FACET_PROVIDER_ATTESTED |
-                     1 << FC_FACET_LIFECYCLE,
+                     1 << FC_FACET_ATTESTED | 1 << FC_FACET_ATTESTED_STRICT |
+                     1 << FC_FACET_PROVIDER_ATTESTED | 1 << FC_FACET_LIFECYCLE,
 };
 
 /* Appends the filter fields, filled in from the request. Filters that have no field become hidden

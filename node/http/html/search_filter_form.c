@@ -273,7 +273,7 @@ static bool put_hidden_fields(struct fc_html_page *page)
         " open license format place place_name modified_from modified_to "
         "time_from time_to conforms restricted category certified "
         "hosting-only jurisdiction-only exit lifecycle price monthly_max min-term "
-        "attested provider-attested near near_km ";
+        "attested attested-strict provider-attested near near_km ";
     bool has_filter = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         char padded_name[32], parameter[PARAMETER_BYTES];

@@ -9,7 +9,7 @@
 /* clang-format off */
 #define FC_FILTER_GROUP_TABLE(X)                                                                   \
     X("kind", "any") X("restricted", "any") X("size", "service") X("attested", "any")              \
-    X("provider-attested", "any") X("category", "service") X("certified", "any")                   \
+    X("attested-strict", "any") X("provider-attested", "any") X("category", "service") X("certified", "any")                   \
     X("hosting-only", "service") X("jurisdiction-only", "service") X("theme", "data")              \
     X("format", "data") X("open", "data") X("license", "data") X("place", "data")                  \
     X("date", "data") X("language", "data") X("access", "data") X("hvd", "data")                   \

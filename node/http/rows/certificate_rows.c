@@ -69,20 +69,48 @@ static enum fc_row_standing standing_of(const struct fc_row_builder *builder,
     return FC_ROW_INVALID;
 }
 
+static const char *caveats_text(struct fc_row_builder *builder,
+                                const struct fc_attestation *attestation)
+{
+    const unsigned caveats = fc_attestation_caveats(attestation, builder->reader->now_ms);
+    const char *text = NULL;
+    for (unsigned i = FC_CAVEATS; i-- > 0;)
+        if (caveats >> i & 1)
+            text = fc_row_join(
+                builder, text, " · ",
+                fc_row_message(builder, "attestation", fc_caveat_name((enum fc_caveat)i)));
+    return text;
+}
+
+/* Says who copied the register, from where, and when. Returns NULL unless it is a mirror's row. */
+static const char *mirror_text(struct fc_row_builder *builder,
+                               const struct fc_attestation_mirror *mirror)
+{
+    if (!mirror->url)
+        return NULL;
+    const char *text = fc_row_join(
+        builder,
+        fc_row_format_message(builder, "attestation.mirror", mirror->keeper ? mirror->keeper : "?"),
+        " · ", mirror->url);
+    return fc_row_join(builder, text, " · ",
+                       mirror->checked_ms > 0
+                           ? message_with_date(builder, "attestation.checked", mirror->checked_ms)
+                           : NULL);
+}
+
 /* Returns the warning to show beside an attestation, or NULL if it needs none. */
 static const char *attestation_warning(struct fc_row_builder *builder,
                                        const struct fc_attestation *attestation)
 {
     switch (fc_attestation_state(attestation, builder->reader->now_ms)) {
     case FC_ATTESTATION_CURRENT:
-        return fc_row_join(
-            builder, attestation->edited ? message(builder, "attestation.edited") : NULL, " · ",
-            attestation->caveats >> FC_CAVEAT_VIA_SERVICE & 1
-                ? message(builder, "attestation.via_service")
-                : NULL);
+        return caveats_text(builder, attestation);
     case FC_ATTESTATION_NOT_YET:
-        return message_with_date(builder, "signature.not_yet", attestation->from_ms);
+        return message_with_date(builder, "signature.not_yet",
+                                 fc_attestation_start_ms(attestation));
     case FC_ATTESTATION_EXPIRED:
+        if (fc_attestation_end_ms(attestation) != attestation->until_ms)
+            return message(builder, "attestation.stale");
         return message_with_date(builder, "signature.expired", last_moment_ms(attestation));
     case FC_ATTESTATION_ENDED:
     case FC_ATTESTATION_INVALID:
@@ -100,6 +128,7 @@ static const char *attestation_note(struct fc_row_builder *builder,
     const char *issuer = attestation->issuer_name ? attestation->issuer_name : attestation->issuer;
     const char *note =
         issuer ? fc_row_join(builder, message(builder, "field.issuer"), ": ", issuer) : NULL;
+    note = fc_row_join(builder, note, " · ", mirror_text(builder, &attestation->mirror));
     const bool is_current =
         fc_attestation_state(attestation, builder->reader->now_ms) == FC_ATTESTATION_CURRENT;
     if (is_current && attestation->until_ms > 0)
@@ -181,6 +210,17 @@ static bool belongs_on_card(const struct fc_row_builder *builder,
            !is_covered(builder, attestation->scheme, FC_ROW_ATTESTED);
 }
 
+/* A mirror's row for this offer is also about the provider, but is shown only once. */
+static bool is_shown_for_offer(struct fc_attestations attestations,
+                               const struct fc_attestation *about_provider)
+{
+    for (uint32_t i = 0; about_provider->mirror.url && i < attestations.count; i++)
+        if (attestations.items[i].kind != FC_ATTESTATION_PROVIDER &&
+            is_same_text(attestations.items[i].key, about_provider->key))
+            return true;
+    return false;
+}
+
 /* Adds the attestations with this standing: those about the provider if `about_provider`, otherwise
  * those about the offer. The first few also go on the search result card. */
 static void add_attestations(struct fc_row_builder *builder, enum fc_row_standing standing,
@@ -192,7 +232,8 @@ static void add_attestations(struct fc_row_builder *builder, enum fc_row_standin
     for (uint32_t i = 0; i < attestations.count; i++) {
         const struct fc_attestation *attestation = &attestations.items[i];
         const bool is_about_provider = attestation->kind == FC_ATTESTATION_PROVIDER;
-        if (standing_of(builder, attestation) != standing || is_about_provider != about_provider)
+        if (standing_of(builder, attestation) != standing || is_about_provider != about_provider ||
+            (is_about_provider && is_shown_for_offer(attestations, attestation)))
             continue;
         struct fc_row_item item = attestation_item(builder, attestation);
         if (is_duplicate(&item, &builder->items))
@@ -285,6 +326,31 @@ static struct fc_row_item claim_item(struct fc_row_builder *builder,
     return item;
 }
 
+/* Returns NULL unless an issuer has withdrawn what the offer claims. */
+static const char *withdrawal_text(struct fc_row_builder *builder,
+                                   const struct fc_desc_certificate *certificate)
+{
+    const struct fc_attestation *withdrawal = fc_attestations_find_withdrawal(
+        builder->description->attestations, certificate->scheme, builder->reader->now_ms);
+    return withdrawal && withdrawal->issuer_name
+               ? fc_row_format_message(builder, "certificate.withdrawn_by", withdrawal->issuer_name)
+               : NULL;
+}
+
+/* A withdrawn claim gets its own place on the card, so that the warning is beside it. */
+static void add_withdrawn_claim(struct fc_row_builder *builder, struct fc_row_item item,
+                                const char *withdrawal)
+{
+    item.warning = withdrawal;
+    fc_row_add(builder, item);
+    struct fc_row_item on_card = {
+        .text =
+            fc_row_card_text(builder, fc_row_format_message(builder, "card.claims", item.text), 0),
+        .warning = withdrawal};
+    set_standing(builder, &on_card, FC_ROW_CLAIMED);
+    fc_buf_append(&builder->card_items, &on_card, sizeof on_card);
+}
+
 /* Adds the certificates that the document claims and no issuer attests. Returns whether there are
  * any. */
 static bool add_claims(struct fc_row_builder *builder)
@@ -299,8 +365,13 @@ static bool add_claims(struct fc_row_builder *builder)
         if (is_covered(builder, certificate->scheme, FC_ROW_ATTESTED))
             continue;
         const struct fc_row_item item = claim_item(builder, certificate);
-        fc_row_add(builder, item);
+        const char *withdrawal = item.warning ? NULL : withdrawal_text(builder, certificate);
         has_claims = true;
+        if (withdrawal) {
+            add_withdrawn_claim(builder, item, withdrawal);
+            continue;
+        }
+        fc_row_add(builder, item);
         /* The card names only the claims that are valid now, and whose name is not just a URL. */
         if (item.warning || fc_files_is_link(item.text))
             continue;

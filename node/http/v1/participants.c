@@ -8,6 +8,7 @@
 #include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/v1.h"
+#include "store/derived/offers/identities.h"
 #include "store/core/ledger/pins.h"
 #include "store/core/ledger/preview.h"
 #include "store/derived/strays/strays.h"
@@ -147,6 +148,27 @@ static enum fc_err holder_json(struct fc_json *json, struct fc_http_call *call,
     return err;
 }
 
+/* Writes what the governors have recorded, also where another member has the same value. */
+static enum fc_err identities_json(struct fc_json *json, struct fc_replica *replica,
+                                   const struct fc_hash *id)
+{
+    struct fc_identities identities = {0};
+    const enum fc_err err = fc_identities_refresh(replica, &identities);
+    const struct fc_member_identity *identity = fc_identities_of(&identities, id);
+    if (identity) {
+        fc_json_object(json, "identities");
+        for (enum fc_identity_kind kind = FC_IDENTITY_NUMBER; kind <= FC_IDENTITY_DID; kind++) {
+            fc_json_array(json, fc_identity_kind_name(kind));
+            for (uint32_t i = 0; i < identity->values[kind].count; i++)
+                fc_json_text(json, NULL, identity->values[kind].items[i]);
+            fc_json_end(json);
+        }
+        fc_json_end(json);
+    }
+    fc_identities_finish(&identities);
+    return err;
+}
+
 static void get_participant(struct fc_http_call *call)
 {
     bool with_rows = false;
@@ -162,7 +184,9 @@ static void get_participant(struct fc_http_call *call)
         struct fc_strays_budget budget = fc_strays_full_budget();
         stray_count_json(json, replica, &id, &budget);
         fc_search_counts_destroy(counts);
-        const enum fc_err err = holder_json(json, call, replica, &id, with_rows);
+        enum fc_err err = identities_json(json, replica, &id);
+        if (err == FC_OK)
+            err = holder_json(json, call, replica, &id, with_rows);
         fc_json_end(json);
         fc_api_reply_json(call, json, err, "the attestations cannot be read");
     }

@@ -147,6 +147,8 @@ static enum fc_err harvest_public(struct fc_harvest_work *work)
         err = fc_work_crawl(work);
     if (err != FC_OK || work->download.crawl.unchanged)
         return err;
+    if (fc_work_is_mirror(work))
+        return fc_work_mirror(work);
     if (work->nothing_public)
         return publish_nothing(work);
 
@@ -191,6 +193,8 @@ static enum fc_err harvest_public(struct fc_harvest_work *work)
 static enum fc_err harvest_once(struct fc_harvest_work *work)
 {
     enum fc_err err = harvest_public(work);
+    if (fc_work_is_mirror(work))
+        return err;
     if (err == FC_OK && work->report.publisher)
         err = fc_work_publish_restricted(work);
     if (err == FC_OK && work->report.publisher)

@@ -108,6 +108,25 @@ FC_MUST_USE enum fc_err fc_work_check_list(struct fc_harvest_work *work, bool *m
 /* After both passes: counts the records that failed, and publishes the list entry. */
 FC_MUST_USE enum fc_err fc_work_end_list(struct fc_harvest_work *work);
 
+/* Returns FC_E_FORMAT if a column that the last harvest filled is now empty throughout. */
+FC_MUST_USE enum fc_err fc_work_check_columns(struct fc_harvest_work *work,
+                                              const struct fc_price_list *list);
+
+/* Adds the records on which the mapping failed to the report. */
+void fc_work_count_list_failures(struct fc_harvest_work *work);
+
+/* -- work_mirror.c ----------------------------------------------------------------------------- */
+
+/* Whether either crawl has found the rows of a register. */
+static inline bool fc_work_is_mirror(const struct fc_harvest_work *work)
+{
+    return work->download.list.is_register || work->restricted.crawl.download.list.is_register;
+}
+
+/* Does all that follows the crawl for such a source. On failure, the message is in `work->error`.
+ */
+FC_MUST_USE enum fc_err fc_work_mirror(struct fc_harvest_work *work);
+
 /* -- work_report.c ----------------------------------------------------------------------------- */
 
 /* Sets the source's counts, its outcome and the time of its next harvest. `before` holds its counts

@@ -78,7 +78,7 @@ static enum fc_err refuse_empty_column(struct fc_harvest_work *work,
                         (int)heading.len, (const char *)heading.data, work->source->name);
 }
 
-static enum fc_err check_columns(struct fc_harvest_work *work, const struct fc_price_list *list)
+enum fc_err fc_work_check_columns(struct fc_harvest_work *work, const struct fc_price_list *list)
 {
     char *path = fc_source_path(work->home, work->source->name, columns_file);
     struct fc_buf before = {0};
@@ -122,11 +122,11 @@ enum fc_err fc_work_check_list(struct fc_harvest_work *work, bool *may_replace)
         err = guard_download(work, &work->download, may_replace);
     if (err == FC_OK && work->restricted.crawled)
         err = guard_download(work, &work->restricted.crawl.download, may_replace);
-    return err == FC_OK ? check_columns(work, fullest_list(work)) : err;
+    return err == FC_OK ? fc_work_check_columns(work, fullest_list(work)) : err;
 }
 
 /* The restricted records' names go only to the reporter, never into the stored report. */
-static void count_failures(struct fc_harvest_work *work)
+void fc_work_count_list_failures(struct fc_harvest_work *work)
 {
     const struct fc_price_list *public_list = &work->download.list, *list = fullest_list(work);
     const struct fc_reporter *reporter = &work->options->reporter;
@@ -151,7 +151,7 @@ enum fc_err fc_work_end_list(struct fc_harvest_work *work)
         (!work->nothing_public || work->old_keys.count == 0) &&
         (pass->crawled ? pass->counts.gone <= pass->deletion.deleted : pass->own_keys.count == 0);
     const bool is_public = !work->nothing_public && work->new_keys.count > 0;
-    count_failures(work);
+    fc_work_count_list_failures(work);
     if (work->options->dry_run || (!is_public && !(pass->crawled && pass->own_keys.count > 0)))
         return FC_OK;
     work->publisher.audience = (struct fc_audience){

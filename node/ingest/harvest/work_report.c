@@ -88,12 +88,37 @@ static void explain_by_hand(struct fc_harvest_work *work)
                  names->count + work->ownership.by_hand_private.count, example, work->source->name);
 }
 
+static void explain_unconfirmed_mirror(struct fc_harvest_work *work)
+{
+    static const char effect[] = "so no row was ended, and the copy does not count as checked";
+    const struct fc_price_list *list = &work->download.list;
+    if (work->source->counts.failed > 0)
+        fc_error_set(&work->error, FC_OK, "%" PRIu64 " of its records failed, %s",
+                     work->source->counts.failed, effect);
+    else if (work->download.crawl.missing[0])
+        fc_error_set(&work->error, FC_OK, "a page is missing, %s: %s", effect,
+                     work->download.crawl.missing);
+    else if (!fc_price_list_is_complete(list))
+        fc_error_set(&work->error, FC_OK,
+                     "it announces %" PRIu64 " records but has %" PRIu64 ", %s", list->announced,
+                     list->records, effect);
+    else if (work->deletion.too_many)
+        fc_error_set(&work->error, FC_OK,
+                     "%" PRIu64 " rows are absent, too many to end automatically, %s. If that is "
+                     "right, run: fedcat source run %s --max-delete %" PRIu64,
+                     list->kept_rows, effect, work->source->name, list->kept_rows);
+    else
+        fc_error_clear(&work->error);
+}
+
 /* After a successful harvest, writes the most important problem that the operator may need to fix
  * to `work->error`, or clears it if there is none. */
 static void explain_problem(struct fc_harvest_work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
-    if (work->restricted.group_unusable)
+    if (fc_work_is_mirror(work))
+        explain_unconfirmed_mirror(work);
+    else if (work->restricted.group_unusable)
         (void)fc_restricted_pass_describe_problem(&work->restricted, &work->error);
     else if (work->nothing_public && (!work->restricted.crawled || work->old_keys.count > 0))
         fc_error_set(

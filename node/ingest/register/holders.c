@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 #include "store/util/text/words.h"
 #include "store/util/url.h"
 
@@ -61,6 +62,43 @@ static bool matches(const struct fc_holder *holder, struct fc_span folded)
     return (folded.len >= PREFIX_DIGITS && fc_span_begins(fc_span_str(holder->id_hex), folded)) ||
            fc_span_eq(folded, fc_span_str(holder->folded_name)) ||
            (url.len > 0 && fc_span_eq(url, fc_span_str(holder->folded_url)));
+}
+
+const struct fc_holder *fc_holders_find_id(const struct fc_holders *holders,
+                                           const struct fc_hash *id)
+{
+    if (holders->count == 0)
+        return NULL;
+    return bsearch(id, holders->items, holders->count, sizeof *holders->items, fc_compare_hashes);
+}
+
+bool fc_holder_has_name(const struct fc_holder *holder, const char *text)
+{
+    char bytes[FOLDED_BYTES];
+    return fc_span_eq(fold(fc_span_str(text), bytes), fc_span_str(holder->folded_name));
+}
+
+static struct fc_span first_word(struct fc_span folded)
+{
+    size_t len = 0;
+    while (len < folded.len && !strchr(" ,.", folded.data[len]))
+        len++;
+    return fc_span_head(folded, len);
+}
+
+const struct fc_holder *fc_holders_find_namesake(const struct fc_holders *holders, const char *name)
+{
+    char bytes[FOLDED_BYTES];
+    const struct fc_span word = first_word(fold(fc_span_str(name), bytes));
+    const struct fc_holder *found = NULL;
+    for (size_t i = 0; i < holders->count; i++) {
+        if (!fc_span_eq(word, first_word(fc_span_str(holders->items[i].folded_name))))
+            continue;
+        if (found)
+            return NULL;
+        found = &holders->items[i];
+    }
+    return found;
 }
 
 size_t fc_holders_find(const struct fc_holders *holders, const char *text,

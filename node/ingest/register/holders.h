@@ -14,8 +14,8 @@ struct fc_holder {
     uint64_t entry_count;
 };
 
-struct fc_holders { /* all zero is empty */
-    struct fc_holder *items;
+struct fc_holders {          /* all zero is empty */
+    struct fc_holder *items; /* in order of id */
     size_t count;
     struct fc_arena arena;
 };
@@ -29,5 +29,15 @@ void fc_holders_finish(struct fc_holders *holders);
  * match, and sets the first two. */
 size_t fc_holders_find(const struct fc_holders *holders, const char *text,
                        const struct fc_holder *found[2]);
+
+const struct fc_holder *fc_holders_find_id(const struct fc_holders *holders,
+                                           const struct fc_hash *id); /* NULL if there is none */
+
+/* Returns the participant whose name begins with the same word as `name`, if there is only one. */
+const struct fc_holder *fc_holders_find_namesake(const struct fc_holders *holders,
+                                                 const char *name);
+
+/* Whether the text is the participant's name, as fc_holders_find compares it. */
+bool fc_holder_has_name(const struct fc_holder *holder, const char *text);
 
 #endif

@@ -1,5 +1,6 @@
 #include "node/ingest/register/offer_lookup.h"
 
+#include "node/control/cli/registers_client.h"
 #include "store/model/description/document.h"
 
 struct search {
@@ -29,7 +30,8 @@ static enum fc_err add_subject(const struct search *search, const char *subject,
         known->key = NULL;
         return FC_OK;
     }
-    const struct fc_register_offer offer = {fc_arena_copy(&lookup->arena, key), fc_sha256(content)};
+    const struct fc_register_offer offer = {.key = fc_arena_copy(&lookup->arena, key),
+                                            .sha256 = fc_sha256(content)};
     if (!offer.key)
         return FC_E_NOMEM;
     return fc_hash_map_add(&lookup->subjects, span_of(&name), &offer, sizeof offer);
@@ -68,23 +70,31 @@ static enum fc_err resolve_subject(struct fc_offer_lookup *lookup, const struct 
     const enum fc_err err = index_subjects_once(lookup, holder);
     const struct fc_hash name = subject_hash(&holder->id, offer->key);
     const struct fc_register_offer *known = fc_hash_map_get(&lookup->subjects, span_of(&name));
-    if (known && known->key)
-        *offer = *known;
-    return err;
+    if (err != FC_OK || !known || !known->key)
+        return err;
+    *offer = *known;
+    return fc_client_linked_digest(lookup->client, &holder->id, offer->key, &offer->linked_sha256);
+}
+
+enum fc_err fc_offer_read_digests(struct fc_client *client, const struct fc_hash *holder,
+                                  struct fc_register_offer *offer)
+{
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
+    struct fc_buf content = {0};
+    enum fc_err err = fc_client_content(client, holder, &key_hash, &content);
+    if (err == FC_OK) {
+        offer->sha256 = fc_sha256(fc_buf_span(&content));
+        err = fc_client_linked_digest(client, holder, offer->key, &offer->linked_sha256);
+    }
+    fc_buf_finish(&content);
+    return err == FC_E_WITHHELD ? FC_OK : err;
 }
 
 enum fc_err fc_offer_lookup_resolve(struct fc_offer_lookup *lookup, const struct fc_holder *holder,
                                     struct fc_register_offer *offer)
 {
-    const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
-    struct fc_buf content = {0};
-    const enum fc_err err = fc_client_content(lookup->client, &holder->id, &key_hash, &content);
-    if (err == FC_OK)
-        offer->sha256 = fc_sha256(fc_buf_span(&content));
-    fc_buf_finish(&content);
-    if (err == FC_E_MISSING)
-        return resolve_subject(lookup, holder, offer);
-    return err == FC_E_WITHHELD ? FC_OK : err;
+    const enum fc_err err = fc_offer_read_digests(lookup->client, &holder->id, offer);
+    return err == FC_E_MISSING ? resolve_subject(lookup, holder, offer) : err;
 }
 
 void fc_offer_lookup_finish(struct fc_offer_lookup *lookup)

@@ -7,7 +7,7 @@
 
 bool fc_entry_is_register_row(const struct fc_message_entry *entry)
 {
-    return fc_span_eq(entry->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
+    return fc_is_register_media_type(entry->entry.media_type);
 }
 
 static enum fc_err add_row(void *ctx, const struct fc_message_entry *entry, enum fc_err err,
@@ -18,7 +18,7 @@ static enum fc_err add_row(void *ctx, const struct fc_message_entry *entry, enum
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         return err;
     if (err == FC_OK)
-        err = fc_register_row_read(entry->entry.key, content, &rows->arena, &own.row);
+        err = fc_register_row_read(&entry->entry, content, &rows->arena, &own.row);
     own.readable = err == FC_OK;
     if (!own.readable)
         own.row = (struct fc_register_row){.key = fc_arena_copy(&rows->arena, entry->entry.key)};
@@ -65,7 +65,7 @@ enum fc_own_row_state fc_own_row_state(const struct fc_own_row *own, uint64_t no
     if (!own->readable)
         return FC_ROW_UNREADABLE;
     if (own->row.withdrawn)
-        return FC_ROW_WITHDRAWN;
+        return own->row.absent ? FC_ROW_ABSENT : FC_ROW_WITHDRAWN;
     if (own->status != FC_STATUS_ACTIVE)
         return FC_ROW_INACTIVE;
     fc_register_row_period(&own->row, &from_ms, &until_ms);
@@ -77,9 +77,10 @@ enum fc_own_row_state fc_own_row_state(const struct fc_own_row *own, uint64_t no
 const char *fc_own_row_state_name(enum fc_own_row_state state)
 {
     static const char *const names[] = {
-        [FC_ROW_VALID] = "valid",       [FC_ROW_NOT_YET] = "not_yet_valid",
-        [FC_ROW_EXPIRED] = "expired",   [FC_ROW_WITHDRAWN] = "withdrawn",
-        [FC_ROW_INACTIVE] = "inactive", [FC_ROW_UNREADABLE] = "unreadable"};
+        [FC_ROW_VALID] = "valid",          [FC_ROW_NOT_YET] = "not_yet_valid",
+        [FC_ROW_EXPIRED] = "expired",      [FC_ROW_WITHDRAWN] = "withdrawn",
+        [FC_ROW_ABSENT] = "absent",        [FC_ROW_INACTIVE] = "inactive",
+        [FC_ROW_UNREADABLE] = "unreadable"};
     return names[state];
 }
 
@@ -91,9 +92,10 @@ bool fc_own_row_can_attest(const struct fc_own_row *own, uint64_t now_ms)
 
 enum fc_err fc_own_row_publish(struct fc_batch *batch, const struct fc_register_row *row)
 {
-    char key[FC_KEY_BYTES_MAX + 1], media_type[] = FC_REGISTER_MEDIA_TYPE;
+    char key[FC_KEY_BYTES_MAX + 1], media_type[sizeof FC_REGISTER_V2_MEDIA_TYPE];
     struct fc_buf document = {0};
     (void)snprintf(key, sizeof key, "%s", row->key);
+    (void)snprintf(media_type, sizeof media_type, "%s", fc_register_row_media_type(row));
     fc_register_row_write(row, &document);
     enum fc_err err = fc_buf_check(&document);
     if (err == FC_OK)
@@ -103,19 +105,18 @@ enum fc_err fc_own_row_publish(struct fc_batch *batch, const struct fc_register_
     return err;
 }
 
-static enum fc_err withdraw(struct fc_withdrawal *withdrawal, const struct fc_own_rows *rows,
+static enum fc_err withdraw(struct fc_row_update *update, const struct fc_own_rows *rows,
                             struct fc_batch *batch, const char *key)
 {
     const struct fc_own_row *own = fc_own_rows_find(rows, key);
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     if (!own) {
-        withdrawal->missing++;
-        withdrawal->fault(withdrawal->ctx, key,
-                          "your register has no such row; see fedcat register list");
+        update->missing++;
+        update->fault(update->ctx, key, "your register has no such row; see fedcat register list");
     } else if (!own->readable) {
         fc_batch_fault(batch, key, "the row cannot be read; remove it with fedcat delete");
     } else if (own->row.withdrawn) {
-        withdrawal->unchanged++;
+        update->unchanged++;
     } else if (!fc_batch_place(batch, &key_hash)) { /* the key is not in the batch yet */
         struct fc_register_row row = own->row;
         row.withdrawn = true;
@@ -124,25 +125,39 @@ static enum fc_err withdraw(struct fc_withdrawal *withdrawal, const struct fc_ow
     return FC_OK;
 }
 
-enum fc_err fc_own_rows_withdraw(struct fc_withdrawal *withdrawal)
+static enum fc_err withdraw_all(struct fc_row_update *update, struct fc_own_rows *rows,
+                                struct fc_batch *batch)
 {
-    struct fc_publisher *publisher = withdrawal->publisher;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < update->key_count && err == FC_OK; i++)
+        err = withdraw(update, rows, batch, update->keys[i]);
+    return err;
+}
+
+enum fc_err fc_own_rows_withdraw(struct fc_row_update *update)
+{
+    return fc_own_rows_update(update, withdraw_all);
+}
+
+enum fc_err fc_own_rows_update(struct fc_row_update *update, fc_rows_change *change)
+{
+    struct fc_publisher *publisher = update->publisher;
     const struct fc_batch_config config = {.ops_max = publisher->ops_max,
                                            .publisher = publisher,
-                                           .ctx = withdrawal->ctx,
-                                           .fault = withdrawal->fault};
+                                           .ctx = update->ctx,
+                                           .fault = update->fault};
     struct fc_batch *batch = NULL;
     struct fc_own_rows rows;
     enum fc_err err = fc_own_rows_load(&rows, publisher->client, &publisher->participant);
     if (err == FC_OK)
         err = fc_batch_create(&config, &batch);
-    for (size_t i = 0; i < withdrawal->key_count && err == FC_OK; i++)
-        err = withdraw(withdrawal, &rows, batch, withdrawal->keys[i]);
+    if (err == FC_OK)
+        err = change(update, &rows, batch);
     if (err == FC_OK)
         err = fc_batch_flush(batch);
     if (batch) {
-        withdrawal->withdrawn = fc_batch_counts(batch).published;
-        withdrawal->failed = fc_batch_counts(batch).failed;
+        update->changed = fc_batch_counts(batch).published;
+        update->failed = fc_batch_counts(batch).failed;
     }
     fc_batch_destroy(batch);
     fc_own_rows_finish(&rows);

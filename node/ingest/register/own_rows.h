@@ -10,6 +10,10 @@ struct fc_own_row {
     struct fc_register_row row; /* if the row is not readable, only its key is set */
     bool readable;              /* false: it is blocked, malformed, or of an unknown scheme */
     enum fc_status status;      /* of its entry */
+    /* Only fc_own_rows_look_up_offers sets these: the member that the row is about now, or zero,
+     * and then the present digests of its offers. */
+    struct fc_hash member;
+    struct fc_register_offer *offers_now;
 };
 
 struct fc_own_rows {          /* all zero is empty */
@@ -32,6 +36,7 @@ enum fc_own_row_state {
     FC_ROW_NOT_YET,
     FC_ROW_EXPIRED,
     FC_ROW_WITHDRAWN,
+    FC_ROW_ABSENT,   /* a complete list no longer has it */
     FC_ROW_INACTIVE, /* its entry has another status than active */
     FC_ROW_UNREADABLE,
 };
@@ -47,16 +52,23 @@ bool fc_own_row_can_attest(const struct fc_own_row *own, uint64_t now_ms);
 FC_MUST_USE enum fc_err fc_own_row_publish(struct fc_batch *batch,
                                            const struct fc_register_row *row);
 
-struct fc_withdrawal {
+/* A change to the published rows that these keys name. */
+struct fc_row_update {
     struct fc_publisher *publisher; /* its audience must be public */
     const char *const *keys;
     size_t key_count;
     void *ctx;
     void (*fault)(void *ctx, const char *key, const char *text); /* for each that fails */
-    uint64_t withdrawn, unchanged, missing, failed;              /* the result; start as zero */
+    uint64_t changed, unchanged, missing, failed;                /* the result; start as zero */
 };
 
-/* Publishes these rows again, as withdrawn. Returns the errors of the node, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_own_rows_withdraw(struct fc_withdrawal *withdrawal);
+/* Loads the rows, and publishes those that `change` adds to the batch. Returns the errors of the
+ * node, or FC_E_NOMEM. */
+typedef enum fc_err fc_rows_change(struct fc_row_update *update, struct fc_own_rows *rows,
+                                   struct fc_batch *batch);
+FC_MUST_USE enum fc_err fc_own_rows_update(struct fc_row_update *update, fc_rows_change *change);
+
+/* Publishes these rows again, as withdrawn. Errors are as above. */
+FC_MUST_USE enum fc_err fc_own_rows_withdraw(struct fc_row_update *update);
 
 #endif

@@ -22,6 +22,8 @@ struct fc_row_key fc_row_key(const struct fc_hash *issuer, const struct fc_regis
     add_line(&hasher, fc_span_str(row->number ? "number" : "service"));
     if (name)
         add_line(&hasher, fc_span(folded, fc_fold(fc_span_str(name), folded, sizeof folded)));
+    if (row->list)
+        add_line(&hasher, fc_span_str(row->list));
     const struct fc_hash hash = fc_hasher_end(&hasher);
     fc_hex(hash.b, FC_ROW_KEY_HASH_BYTES, key.text + strlen(FC_ROW_KEY_PREFIX));
     return key;

@@ -12,8 +12,9 @@ struct fc_row_key {
 };
 
 /* Derives the key from the issuer, the family of the certification scheme, the holder, and the
- * certificate's number. A row without a number uses its service's name instead. The derivation must
- * never change, or every import would publish its rows a second time. */
+ * certificate's number. A row without a number uses its service's name instead. The holder's id may
+ * be zero, and a mirror's row adds its list. The derivation must never change, or every import
+ * would publish its rows a second time. */
 struct fc_row_key fc_row_key(const struct fc_hash *issuer, const struct fc_register_row *row);
 
 #endif

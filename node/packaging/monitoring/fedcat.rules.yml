@@ -290,6 +290,13 @@ groups:
           summary: "Background work keeps failing on {{ $labels.instance }}"
           description: "The node retries, but probably needs help: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcattaskfailing
+      - alert: FedcatIdentityChanged
+        expr: fedcat_condition{name="identity_changed"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the governors have changed a member's name, URL or identities"
+          description: "Check that this is right: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatidentitychanged
       - alert: FedcatLabelsEnding
         expr: fedcat_condition{name="labels_ending"} > 0
         for: 1h

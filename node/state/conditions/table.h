@@ -119,6 +119,9 @@
     X(NODE_CLAIMED, "node_claimed", WARNING, 900, DETAILS_ABOVE, "FedcatNodeClaimed", \
       "Several members say that they run the same node.", \
       "Ask the one that does not to drop it.") \
+    X(IDENTITY_CHANGED, "identity_changed", WARNING, 0, DETAILS_HERE, "FedcatIdentityChanged", \
+      "Within the last week, the governors have changed the name, URL or identities of a member on this node.", \
+      "Check that this is right, and that fedcat labels still lists its attestations.") \
     X(DECISIONS_LAPSED, "decisions_lapsed", WARNING, 3600, DETAILS_ABOVE, "FedcatDecisionsLapsed", \
       "Some decisions stopped counting when the governors changed.", \
       "Governors sign them again or dismiss them.") \

@@ -68,6 +68,6 @@ export async function open({ place, signal, parts: [id] }) {
           history.heads.length ? h("ol", { class: "lines" }, history.heads.map((each) => head(each, id))) : h("p", { class: "muted" }, t("participant.no_history"))),
         absence(it, signal)),
       h("div", { class: "beside stack loose" }, h("section", { class: "card stack", "aria-labelledby": "certificate" }, h("h2", { id: "certificate" }, t("participant.certificate")), certificate(it)),
-        (!it.revoked || it.state.includes("frozen")) && governorCard(it.revoked ? ["unfreeze", "remove"] : ["freeze", "remove"], id)))));
+        (!it.revoked || it.state.includes("frozen")) && governorCard(it.revoked ? ["unfreeze", "remove"] : ["identity", "freeze", "remove"], id)))));
   return { title: it.name };
 }

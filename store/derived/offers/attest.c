@@ -5,6 +5,7 @@
 #include "store/derived/offers/attest.h"
 
 #include "store/derived/offers/label.h"
+#include "store/derived/offers/standing.h"
 #include "store/util/sorted.h"
 
 enum { CARRIER_BYTES_MAX = 32 * 1024 * 1024 }; /* the most evidence to read under one name */
@@ -19,12 +20,20 @@ static int compare_numbers(uint64_t a, uint64_t b)
     return (a > b) - (a < b);
 }
 
+/* A mirror has such a row for each of a provider's services. They must not crowd out the one that
+ * is about this offer. */
+static bool is_mirrors_aside(const struct fc_attestation *attestation)
+{
+    return attestation->mirror.url && attestation->kind == FC_ATTESTATION_PROVIDER;
+}
+
 /* Orders valid attestations first, and among them the one that ends last. Subtracting 1 wraps an
  * `until_ms` of 0, which means no end, round to the latest time. */
 static int compare_attestations(const void *a, const void *b)
 {
     const struct fc_attestation *left = a, *right = b;
     const int orders[] = {compare_numbers(left->problem, right->problem),
+                          compare_numbers(is_mirrors_aside(left), is_mirrors_aside(right)),
                           compare_numbers(left->caveats, right->caveats),
                           compare_numbers(right->until_ms - 1, left->until_ms - 1),
                           compare_texts(left->scheme ? left->scheme->code : NULL,
@@ -194,8 +203,8 @@ static const char *family_of(const struct fc_code *scheme)
 static bool is_same_claim(const struct fc_attestation *a, const struct fc_attestation *b)
 {
     return a->kind != FC_ATTESTATION_PROVIDER && compare_texts(a->issuer, b->issuer) == 0 &&
-           a->problem < FC_PROBLEM_SIGNATURE && a->scheme && b->scheme &&
-           strcmp(family_of(a->scheme), family_of(b->scheme)) == 0;
+           a->problem != FC_PROBLEM_SIGNATURE && a->problem != FC_PROBLEM_ISSUER_UNKNOWN &&
+           a->scheme && b->scheme && strcmp(family_of(a->scheme), family_of(b->scheme)) == 0;
 }
 
 /* What an issuer says about the size itself goes before what it says about the service, also if it
@@ -231,6 +240,20 @@ enum fc_err fc_attest_offer(struct fc_attester *attester)
     return err;
 }
 
+enum fc_err fc_attest_as_unknown(struct fc_offer_job *job, struct fc_arena *arena)
+{
+    struct fc_attestations all;
+    const enum fc_err err = fc_attestations_unpack(fc_buf_span(&job->attestations), arena, &all);
+    fc_buf_clear(&job->attestations);
+    for (uint32_t i = 0; i < all.count; i++) {
+        struct fc_attestation attestation = all.items[i];
+        if (attestation.problem == FC_PROBLEM_NONE)
+            attestation.problem = FC_PROBLEM_TOO_MANY_DEPENDENCIES;
+        fc_attestation_pack(&attestation, &job->attestations);
+    }
+    return err == FC_OK ? fc_buf_check(&job->attestations) : err;
+}
+
 enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *holder,
                              struct fc_buf *out)
 {
@@ -240,6 +263,9 @@ enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *hol
     struct fc_attester attester = {
         .run = run, .job = &job, .stored = &placeholder, .arena = &arena};
     enum fc_err err = examine_evidence_under(&attester, fc_offer_name_of_holder(holder));
+    struct fc_attestation *items = (struct fc_attestation *)(void *)attester.found.data;
+    for (size_t i = 0; i < attester.found.len / sizeof *items && err == FC_OK; i++)
+        err = fc_standing_apply(fc_offer_run_public_layer(run)->replica, &arena, &items[i]);
     if (err == FC_OK)
         err = pack_attestations(&attester.found, out);
     fc_buf_finish(&attester.found);

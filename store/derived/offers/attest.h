@@ -32,6 +32,9 @@ struct fc_attester {
  * `job->watched` what they depend on, so that the job is repeated when any of that changes. */
 FC_MUST_USE enum fc_err fc_attest_offer(struct fc_attester *attester);
 
+/* Makes none of the job's attestations count, because it cannot watch all that they depend on. */
+FC_MUST_USE enum fc_err fc_attest_as_unknown(struct fc_offer_job *job, struct fc_arena *arena);
+
 /* Appends to `out` the packed attestations that registers make about a participant itself. */
 FC_MUST_USE enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *holder,
                                          struct fc_buf *out);

@@ -224,19 +224,51 @@ static enum fc_err check_status(struct label_check *check, const struct fc_label
 
 /* -- all conditions ---------------------------------------------------------------------------- */
 
-/* The URL in the feed owner's certificate must speak for the provider, who issued the offer's
- * credential. Otherwise the entry is a copy of someone else's offer. A provider cannot label its
- * own offer either. */
+/* Whether whoever controls the DID or URL `own` also controls `did`. An address with a path may be
+ * one tenant's on a shared host, and has only what is below it. */
+static bool is_within(const char *did, struct fc_span own)
+{
+    const struct fc_span wanted = fc_span_str(did), host = fc_url_host(own);
+    if (fc_span_begins(wanted, own) && (wanted.len == own.len || did[own.len] == ':'))
+        return true;
+    if (host.len == 0)
+        return false;
+    const struct fc_span after_host = fc_span_from(own, (size_t)(host.data + host.len - own.data));
+    const bool has_path =
+        fc_url_is_web(own) ? fc_url_split(own).path.len > 1 : fc_span_contains(after_host, ":");
+    return !has_path && fc_url_domain_contains(own, wanted);
+}
+
+/* A value that counts for nobody, because two members have it, still rules out a label. */
+static bool is_recorded_for(const struct fc_identities *identities, const struct fc_hash *member,
+                            const char *did)
+{
+    const struct fc_member_identity *identity = fc_identities_of(identities, member);
+    for (int kind = FC_IDENTITY_DOMAIN; identity && kind <= FC_IDENTITY_DID; kind++) {
+        for (uint32_t i = 0; i < identity->values[kind].count; i++) {
+            char own[sizeof "did:web:" + FC_IDENTITY_VALUE_BYTES];
+            (void)snprintf(own, sizeof own, "%s%s", kind == FC_IDENTITY_DOMAIN ? "did:web:" : "",
+                           identity->values[kind].items[i]);
+            if (is_within(did, fc_span_str(own)))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* The feed's owner must speak for the provider, who issued the offer's credential. Otherwise the
+ * entry is a copy of someone else's offer. A provider cannot label its own offer either, under any
+ * of its DIDs. */
 static void check_provider(struct label_check *check)
 {
     struct fc_attester *attester = check->attester;
-    const struct fc_hash *participant = &attester->stored->participant;
-    const struct fc_certificate *certificate = fc_offer_run_certificate(attester->run, participant);
-    const char *provider = check->offer->issuer;
-    fc_offer_job_watch(attester->job, fc_offer_name_of_feed(participant));
-    if (!certificate || !provider || !attester->run->checks->speaks_for(certificate->url, provider))
+    const struct fc_certificate *certificate =
+        fc_offer_run_watch_member(attester->run, attester->job, &attester->stored->participant);
+    const char *provider = check->offer->issuer, *issuer = check->result.issuer;
+    if (!certificate || !provider || !fc_offer_run_speaks_for(attester->run, certificate, provider))
         set_problem(check, FC_PROBLEM_COPY, provider);
-    if (texts_equal(provider, check->result.issuer))
+    else if (is_within(issuer, fc_span_str(provider)) || is_within(issuer, certificate->url) ||
+             is_recorded_for(&attester->run->identities, &certificate->participant, issuer))
         set_problem(check, FC_PROBLEM_OWN_OFFER, NULL);
 }
 

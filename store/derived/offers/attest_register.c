@@ -1,28 +1,28 @@
 /* Decides whether a row of a register counts for an offer (docs/reference/protocol.md,
  * "Attestations").
  *
- * A register is kept by a trusted issuer, which publishes each row as an entry of its own feed, the
- * "carrier". The row's holder is the participant that it says is certified. `attester->stored` is
- * the offer's entry. fc_offer_job_watch records what the result depends on, so that the check is
- * repeated when that changes. */
+ * A register is kept by a trusted issuer or a mirror, which publishes each row as an entry of its
+ * own feed, the "carrier". The row's holder is the participant that it says is certified.
+ * `attester->stored` is the offer's entry. fc_offer_job_watch records what the result depends on,
+ * so that the check is repeated when that changes. */
 #include "store/derived/offers/attest.h"
-#include "store/derived/offers/register_row.h"
+#include "store/derived/offers/linked_digest.h"
+#include "store/derived/offers/row_source.h"
 #include "store/util/text/words.h"
-#include "store/util/url.h"
 
 static bool folded_names_equal(struct fc_span a, struct fc_span b)
 {
-    char left[FC_TEXT_BYTES_MAX], right[FC_TEXT_BYTES_MAX];
+    char left[FC_REGISTER_TEXT_BYTES_MAX], right[FC_REGISTER_TEXT_BYTES_MAX];
     return a.len > 0 && fc_span_eq(fc_span(left, fc_fold(a, left, sizeof left)),
                                    fc_span(right, fc_fold(b, right, sizeof right)));
 }
 
-/* Returns whether the IRI is covered by the URL or DID in the holder's certificate. */
+/* Returns whether the IRI is in the domain of the holder's certificate, or is one of its own. */
 static bool iri_belongs_to_holder(const struct fc_attester *attester,
                                   const struct fc_certificate *holder, const char *iri)
 {
     return iri && (fc_url_domain_contains(holder->url, fc_span_str(iri)) ||
-                   attester->run->checks->speaks_for(holder->url, iri));
+                   fc_offer_run_speaks_for(attester->run, holder, iri));
 }
 
 static bool agent_is_holder(const struct fc_attester *attester, const struct fc_certificate *holder,
@@ -42,8 +42,7 @@ static bool is_own_offer(const struct fc_attester *attester, bool is_named)
 {
     const struct fc_desc_agents providers = attester->document->about.providers;
     const struct fc_certificate *holder =
-        fc_offer_run_certificate(attester->run, &attester->stored->participant);
-    fc_offer_job_watch(attester->job, fc_offer_name_of_feed(&attester->stored->participant));
+        fc_offer_run_watch_member(attester->run, attester->job, &attester->stored->participant);
     if (!holder)
         return false;
     for (uint32_t i = 0; i < providers.count; i++)
@@ -63,48 +62,80 @@ static const struct fc_register_offer *find_offer(const struct fc_register_row *
     return NULL;
 }
 
-/* Whether the offer's content has changed since the row listed it. */
-static bool was_edited(const struct fc_register_offer *offer, struct fc_span content)
+static bool has_title(const struct fc_document *document, const char *title)
 {
-    if (!offer || fc_hash_is_zero(&offer->sha256))
-        return false;
-    const struct fc_hash now = fc_sha256(content);
-    return !fc_hash_eq(&now, &offer->sha256);
+    for (uint32_t i = 0; document && title && i < document->about.titles.count; i++)
+        if (folded_names_equal(fc_span_str(title),
+                               fc_span_str(document->about.titles.items[i].text)))
+            return true;
+    return false;
+}
+
+/* Compares the offer, and the entries that it links, with what the row recorded of them. */
+static enum fc_err check_for_edits(const struct fc_attester *attester,
+                                   const struct fc_register_offer *listed,
+                                   struct fc_attestation *result)
+{
+    struct fc_register_offer now = {.sha256 = fc_sha256(attester->stored->content)};
+    enum fc_err err = FC_OK;
+    if (fc_hash_is_zero(&listed->sha256))
+        result->caveats |= 1U << FC_CAVEAT_OFFER_UNSEEN;
+    if (!fc_hash_is_zero(&listed->linked_sha256))
+        err = fc_linked_digest(attester->run, &attester->stored->participant,
+                               fc_buf_span(&attester->job->supplement), &now.linked_sha256);
+    result->edited = fc_register_offer_was_edited(listed, &now);
+    return err;
+}
+
+/* A row that names offers covers only those, and any other row is about all the holder's own
+ * offers. A mirror's row always is, and also covers an offer that has the service's name. */
+static enum fc_err add_attestations(struct fc_attester *attester, const struct fc_register_row *row,
+                                    struct fc_attestation result)
+{
+    const struct fc_register_offer *listed = find_offer(row, attester->stored->key);
+    const bool is_titled = !listed && row->list && has_title(attester->document, row->service);
+    /* Without a document, it is the participant itself that is being attested. */
+    const bool is_own = !attester->document || is_own_offer(attester, listed || is_titled);
+    if (is_own && (row->list || row->offer_count == 0))
+        fc_buf_append(&attester->found, &result, sizeof result);
+    if (!listed && !(is_titled && is_own))
+        return FC_OK;
+
+    const enum fc_err err = listed ? check_for_edits(attester, listed, &result) : FC_OK;
+    result.kind = FC_ATTESTATION_REGISTER;
+    if (is_titled)
+        result.caveats |= 1U << FC_CAVEAT_MATCHED_BY_NAME;
+    if (!is_own)
+        result.problem = FC_PROBLEM_OTHER_PROVIDER;
+    fc_buf_append(&attester->found, &result, sizeof result);
+    return err;
 }
 
 enum fc_err fc_attest_register(struct fc_attester *attester, const struct fc_evidence_row *evidence,
                                const struct fc_stored_entry *carrier)
 {
-    const char *id = fc_hex_of(&carrier->participant);
-    const struct fc_issuer *issuer = fc_issuers_find(&attester->run->issuers, id);
     struct fc_register_row row;
-    fc_offer_job_watch(attester->job, fc_offer_name_of_issuer(id));
-    const enum fc_err err =
-        fc_register_row_read(carrier->entry.key, carrier->content, attester->arena, &row);
-    if (err != FC_OK || !issuer || !fc_hash_eq(&row.holder, &attester->stored->participant))
-        return err == FC_E_FORMAT ? FC_OK : err;
-
-    const struct fc_register_offer *offer = find_offer(&row, attester->stored->key);
-    /* Without a document, it is the participant itself that is being attested. */
-    const bool is_own = !attester->document || is_own_offer(attester, offer != NULL);
-    /* A row that names offers covers only those. Any other row covers all the holder's own
-     * offers. */
-    if (!offer && (row.offer_count > 0 || !is_own))
+    struct fc_row_source source;
+    enum fc_err err =
+        fc_row_source_read(attester->run, attester->job, carrier, attester->arena, &row, &source);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    /* The evidence was found by a short hash, so it may be about another holder. */
+    const struct fc_hash digest = fc_row_evidence_digest(carrier, &attester->stored->participant);
+    if (!fc_hash_eq(&digest, &evidence->digest))
         return FC_OK;
 
-    const struct fc_attestation result = {
-        .kind = offer ? FC_ATTESTATION_REGISTER : FC_ATTESTATION_PROVIDER,
-        .problem = is_own ? evidence->problem : FC_PROBLEM_OTHER_PROVIDER,
-        .scheme = row.scheme,
-        .issuer = issuer->id,
-        .issuer_name = issuer->name,
-        .from_ms = evidence->from_ms,
-        .until_ms = evidence->until_ms,
-        .service = row.service,
-        .scope = row.scope,
-        .edited = was_edited(offer, attester->stored->content),
-        .participant = carrier->participant,
-        .key = carrier->key};
-    fc_buf_append(&attester->found, &result, sizeof result);
-    return FC_OK;
+    struct fc_attestation result = {.kind = FC_ATTESTATION_PROVIDER,
+                                    .problem = evidence->problem,
+                                    .scheme = row.scheme,
+                                    .issuer = source.issuer->id,
+                                    .issuer_name = source.issuer->name,
+                                    .from_ms = evidence->from_ms,
+                                    .until_ms = evidence->until_ms,
+                                    .service = row.service,
+                                    .scope = row.scope,
+                                    .mirror = source.mirror,
+                                    .participant = carrier->participant,
+                                    .key = carrier->key};
+    return add_attestations(attester, &row, result);
 }

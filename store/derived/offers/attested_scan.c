@@ -9,6 +9,7 @@
 
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/batch.h"
+#include "store/derived/offers/standing.h"
 
 struct slice {
     struct fc_attested_scan *scan;
@@ -35,7 +36,12 @@ static enum fc_err report_item(struct slice *slice, struct fc_attested_item scan
     scanned.layer = slice->run.layers;
     scanned.arena = &slice->arena;
     fc_arena_clear(&slice->arena);
-    const enum fc_err err = fc_attestations_unpack(packed, &slice->arena, &scanned.attestations);
+    enum fc_err err = fc_attestations_unpack(packed, &slice->arena, &scanned.attestations);
+    /* The cast removes const from what has just been unpacked. */
+    struct fc_attestation *items = (struct fc_attestation *)(uintptr_t)scanned.attestations.items;
+    for (uint32_t i = 0; i < scanned.attestations.count && err == FC_OK; i++)
+        err = fc_standing_apply(fc_offer_run_public_layer(&slice->run)->replica, &slice->arena,
+                                &items[i]);
     if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_E_CORRUPT : err;
     return slice->scan->each(slice->scan->ctx, &scanned);

@@ -205,8 +205,7 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
         return err;
 
     const bool carries_evidence =
-        document.about.has_evidence ||
-        fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
+        document.about.has_evidence || fc_is_register_media_type(stored->entry.media_type);
     err = fc_evidence_job_run(run, job, carries_evidence ? stored : NULL, arena);
     struct fc_attester attester = {
         .run = run, .job = job, .stored = stored, .document = &document, .arena = arena};
@@ -219,16 +218,18 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
     return err;
 }
 
-/* Keeps the entry's own name first, and each of the other names once. */
-static void deduplicate_watched(struct fc_buf *watched)
+/* Keeps the entry's own name first, and each of the other names once. Returns false if
+ * there are more than can be stored. */
+static bool deduplicate_watched(struct fc_buf *watched)
 {
     uint32_t *names = (uint32_t *)(void *)watched->data;
     const size_t count = watched->len / sizeof *names;
     const size_t max = FC_PAGE_RECORD_BYTES_MAX / sizeof *names;
     if (count < 2)
-        return;
+        return true;
     const size_t kept = 1 + fc_sort_unique(names + 1, count - 1, sizeof *names, fc_compare_u32);
     watched->len = (kept < max ? kept : max) * sizeof *names;
+    return kept <= max;
 }
 
 /* Runs the job of a visible document. Sets `job->reassembled` if the new supplement differs from
@@ -247,7 +248,8 @@ static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job
     if (err == FC_OK)
         err = fc_supplement_get(layer->txn, stored.generation, &stored.entry.key_hash, &supplement);
     job->reassembled = err == FC_OK && !fc_span_eq(supplement, fc_buf_span(&job->supplement));
-    deduplicate_watched(&job->watched);
+    if (!deduplicate_watched(&job->watched) && err == FC_OK)
+        err = fc_attest_as_unknown(job, arena);
     return err;
 }
 
@@ -305,6 +307,8 @@ static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *r
     size_t reassembled = 0, bytes = 0;
     batch->jobs = calloc(count + 1, sizeof *batch->jobs);
     enum fc_err err = batch->jobs ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && count > 0)
+        err = fc_offer_run_load_identities(run);
     while (err == FC_OK && batch->count < count) {
         struct fc_offer_job *job = &batch->jobs[batch->count];
         job->doc = list[batch->count++].doc;

@@ -14,12 +14,13 @@ enum fc_evidence_kind { FC_EVIDENCE_LABEL, FC_EVIDENCE_LIST, FC_EVIDENCE_REGISTE
 
 struct fc_evidence_row {
     struct fc_offer_name name; /* what it is filed under */
-    struct fc_hash digest;     /* of the credential, or of a register's row with its participant */
+    struct fc_hash digest;     /* of the credential, or see fc_row_evidence_digest */
     enum fc_evidence_kind kind;
     enum fc_attestation_problem problem; /* why it does not count, or FC_PROBLEM_NONE */
     uint64_t from_ms, until_ms;          /* its period of validity; 0 means unbounded */
     /* A label lists an offer's credential by id and digest. These are the first 4 bytes of that
-     * digest. */
+     * digest. For a mirror's row it is the end of the copy in seconds, so that a new check changes
+     * the evidence. */
     uint32_t listed;
     /* The carrier, which is the document that contains the evidence. fc_evidence_find sets
      * these. */

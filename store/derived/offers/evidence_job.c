@@ -10,7 +10,7 @@
 
 #include "store/derived/offers/evidence.h"
 #include "store/derived/offers/kept_lists.h"
-#include "store/derived/offers/register_row.h"
+#include "store/derived/offers/row_source.h"
 #include "store/derived/offers/trust.h"
 
 enum { URGENT_BITS_MAX = 65536 }; /* revoked labels whose offers are taken first */
@@ -74,9 +74,10 @@ static void add_label(struct carrier *carrier, const struct fc_signed_credential
     bool lists_offer = false;
     for (uint32_t i = 0; i < label->item_count; i++) {
         const struct fc_label_item *item = &label->items[i];
-        if (!item->may_be_offer)
+        if (!item->may_be_offer && !item->is_unclear)
             continue;
         lists_offer = true;
+        evidence.problem = trusted && item->is_unclear ? FC_PROBLEM_NOT_UNDERSTOOD : trust->problem;
         evidence.listed = fc_get_be32(item->digest.b);
         file_evidence(
             carrier, evidence,
@@ -169,46 +170,58 @@ static enum fc_err check_credentials(struct carrier *carrier)
 /* -- registers --------------------------------------------------------------------------------- */
 
 static enum fc_attestation_problem problem_of_row(const struct carrier *carrier,
-                                                  const struct fc_issuer *issuer,
+                                                  const struct fc_row_source *source,
                                                   const struct fc_register_row *row)
 {
+    const struct fc_issuer *issuer = source->issuer;
     if (!fc_issuer_may_attest(issuer, row->scheme))
         return FC_PROBLEM_SCHEME;
     if (fc_hash_eq(&row->holder, &issuer->participant))
         return FC_PROBLEM_OWN_OFFER;
     if (row->withdrawn || carrier->stored->entry.status != FC_STATUS_ACTIVE)
-        return FC_PROBLEM_WITHDRAWN;
-    return fc_offer_run_in_good_standing(carrier->run, &issuer->participant)
-               ? FC_PROBLEM_NONE
-               : FC_PROBLEM_ISSUER_FROZEN;
+        return row->absent ? FC_PROBLEM_ABSENT : FC_PROBLEM_WITHDRAWN;
+    if (!fc_offer_run_in_good_standing(carrier->run, &issuer->participant))
+        return FC_PROBLEM_ISSUER_FROZEN;
+    return row->list && source->mirror.until_ms == 0 ? FC_PROBLEM_LIST_UNCHECKED : FC_PROBLEM_NONE;
 }
 
-/* A row is ignored unless it is public and in the feed of a listed issuer. A run with two layers
- * belongs to a private view, whose entries are not public. */
+static enum fc_err find_holder(struct carrier *carrier, struct fc_register_row *row)
+{
+    struct fc_hash holder;
+    if (!fc_hash_is_zero(&row->holder))
+        return FC_OK;
+    fc_offer_job_watch(carrier->job, fc_offer_name_of_identities());
+    fc_offer_job_watch(carrier->job, fc_offer_name_of_members());
+    const enum fc_err err = fc_holder_match(&carrier->run->holders, row, &holder);
+    row->holder = holder;
+    return err;
+}
+
+/* A row is ignored unless it is public, in the feed of a listed issuer or mirror, and about a
+ * member. A run with two layers belongs to a private view, whose entries are not public. */
 static enum fc_err check_register_row(struct carrier *carrier)
 {
-    const struct fc_stored_entry *stored = carrier->stored;
-    const char *id = fc_hex_of(&stored->participant);
-    const struct fc_issuer *issuer = fc_issuers_find(&carrier->run->issuers, id);
     struct fc_register_row row;
-    fc_offer_job_watch(carrier->job, fc_offer_name_of_issuer(id));
-    if (!issuer || carrier->run->layer_count > 1)
+    struct fc_row_source source;
+    if (carrier->run->layer_count > 1)
         return FC_OK;
+    enum fc_err err = fc_row_source_read(carrier->run, carrier->job, carrier->stored,
+                                         carrier->arena, &row, &source);
+    if (err == FC_OK)
+        err = find_holder(carrier, &row);
+    if (err != FC_OK || fc_hash_is_zero(&row.holder))
+        return err == FC_E_MISSING ? FC_OK : err;
 
-    const enum fc_err err =
-        fc_register_row_read(stored->entry.key, stored->content, carrier->arena, &row);
-    if (err != FC_OK)
-        return err == FC_E_FORMAT ? FC_OK : err;
-
-    const struct fc_span signer = fc_span(stored->participant.b, sizeof stored->participant.b);
-    struct fc_evidence_row evidence = {.digest = fc_hash2("fedcat.row.1", signer, stored->content),
+    struct fc_evidence_row evidence = {.digest =
+                                           fc_row_evidence_digest(carrier->stored, &row.holder),
                                        .kind = FC_EVIDENCE_REGISTER,
-                                       .problem = problem_of_row(carrier, issuer, &row)};
+                                       .problem = problem_of_row(carrier, &source, &row),
+                                       .listed = (uint32_t)(source.mirror.until_ms / 1000)};
     fc_register_row_period(&row, &evidence.from_ms, &evidence.until_ms);
-    for (uint32_t i = 0; i < row.offer_count; i++)
+    for (uint32_t i = 0; !row.list && i < row.offer_count; i++)
         file_evidence(carrier, evidence,
                       (struct offer_selector){KEY_IN_FEED, row.holder, row.offers[i].key});
-    if (row.offer_count == 0)
+    if (row.list || row.offer_count == 0)
         file_evidence(carrier, evidence, (struct offer_selector){WHOLE_FEED, row.holder, NULL});
     return FC_OK;
 }
@@ -321,7 +334,7 @@ enum fc_err fc_evidence_job_run(struct fc_offer_run *run, struct fc_offer_job *j
 {
     struct carrier carrier = {.run = run, .job = job, .stored = stored, .arena = arena};
     enum fc_err err = FC_OK;
-    if (stored && fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE)))
+    if (stored && fc_is_register_media_type(stored->entry.media_type))
         err = check_register_row(&carrier);
     else if (stored)
         err = check_credentials(&carrier);

@@ -38,6 +38,31 @@ static void add_issuer(struct collector *collector, const struct fc_issuer *issu
     add_fact(collector, fc_offer_name_of_issuer(issuer->id));
 }
 
+static void add_mirror(struct collector *collector, const struct fc_mirror *mirror)
+{
+    fc_mirror_write(mirror, &collector->value);
+    fc_pack_uint(&collector->value,
+                 fc_offer_run_in_good_standing(collector->run, &mirror->issuer.participant));
+    add_fact(collector, fc_offer_name_of_issuer(mirror->issuer.id));
+}
+
+static enum fc_err pack_state(void *value, const struct fc_trust_version *version)
+{
+    fc_pack_uint(value, version->state);
+    return FC_OK;
+}
+
+static enum fc_err add_identities(struct collector *collector)
+{
+    struct fc_replica *public = fc_offer_run_public_layer(collector->run)->replica;
+    const struct fc_hash stamp = fc_trust_section_stamp(public, FC_IDENTITIES_SECTION);
+    const enum fc_err err =
+        fc_trust_section_each(public, FC_IDENTITIES_SECTION, pack_state, &collector->value);
+    fc_buf_append(&collector->value, &stamp, sizeof stamp);
+    add_fact(collector, fc_offer_name_of_identities());
+    return err;
+}
+
 /* Appends the state of a participant's public feed to the current value. It uses the feed's stamp,
  * a summary that changes whenever the feed does. But a heartbeat signs a new head without changing
  * any entry, and must not change the fact. So the head is replaced with the root of the state tree,
@@ -92,6 +117,35 @@ static void add_renamed_members(struct collector *collector)
     }
 }
 
+static bool has_registers(const struct fc_offer_run *run)
+{
+    for (uint32_t i = 0; i < run->issuers.count; i++)
+        if (run->issuers.items[i].is_participant)
+            return true;
+    return run->mirrors.count > 0;
+}
+
+/* Adds a fact that changes with whatever may give a register's row another holder. Members are
+ * dropped only with a charter, so their number stands for all who were merely admitted. */
+static void add_members(struct collector *collector)
+{
+    static const enum fc_trait traits[] = {FC_TRAIT_RENAMED, FC_TRAIT_REVOCATION};
+    const struct fc_ledger *ledger = collector->run->layers[0].replica->ledger;
+    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    if (charter)
+        fc_buf_append(&collector->value, &charter->record.hash, sizeof charter->record.hash);
+    fc_pack_uint(&collector->value, fc_ledger_participant_count(ledger));
+    for (size_t i = 0; i < sizeof traits / sizeof traits[0]; i++) {
+        struct fc_participant member;
+        size_t cursor = 0;
+        while (fc_ledger_next_with_trait(ledger, traits[i], &cursor, &member)) {
+            pack_identity(collector, &member.certificate->certificate);
+            fc_pack_uint(&collector->value, member.revocation != NULL);
+        }
+    }
+    add_fact(collector, fc_offer_name_of_members());
+}
+
 /* For a private view: adds one fact that changes with any evidence in the public replica. Also
  * reads the takedowns, which pack_public_feed needs. */
 static enum fc_err add_public_evidence(struct collector *collector)
@@ -121,11 +175,15 @@ enum fc_err fc_offer_facts_collect(struct fc_offer_run *run, struct fc_buf *out)
     struct collector collector = {.run = run, .facts = out};
     for (uint32_t i = 0; i < run->issuers.count; i++)
         add_issuer(&collector, &run->issuers.items[i]);
-    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->mirrors.count; i++)
+        add_mirror(&collector, &run->mirrors.items[i]);
+    enum fc_err err = add_identities(&collector);
     /* One layer is the public replica alone; a private view has two. */
     if (run->layer_count == 1) {
         add_renamed_members(&collector);
-    } else {
+        if (has_registers(run))
+            add_members(&collector);
+    } else if (err == FC_OK) {
         err = add_public_evidence(&collector);
         if (err == FC_OK)
             err = fc_replica_rows_each(run->layers[0].replica, add_feed_of_view, &collector);

@@ -2,8 +2,10 @@
  * input is called a fact, and is stored as a name (names.h) with a hash of its value. Comparing the
  * stored facts with the current ones shows which offers must be checked again. The facts are:
  *
- * - for each trusted issuer, its entry in the rules, and whether it is a member in good standing;
+ * - for each trusted issuer and mirror, its entry in the rules, and whether it is a member in good
+ * standing;
  * - the name and URL in a member's certificate;
+ * - the members' identities, and who the members are;
  * - for a private view, which is a replica of decrypted restricted offers, also the state of the
  *   public feeds and of the public labels, status lists and register rows. */
 #ifndef FC_STORE_DERIVED_OFFERS_FACTS_H

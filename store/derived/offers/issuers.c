@@ -1,19 +1,8 @@
 #include "store/derived/offers/issuers.h"
 
-#include "store/core/ledger/rules.h"
-#include "store/core/rules/pieces.h"
 #include "store/model/codes/schemes.h"
 #include "store/util/append.h"
 #include "store/util/json/base64.h"
-#include "store/util/text.h"
-
-enum { VERSION = 1 };
-
-const char *fc_issuers_state_name(enum fc_issuers_state state)
-{
-    static const char *const names[] = {"none", "ready", "unavailable", "malformed"};
-    return names[state];
-}
 
 void fc_issuers_finish(struct fc_issuers *issuers)
 {
@@ -98,16 +87,10 @@ static void write_issuer(const struct fc_issuer *issuer, struct fc_buf *out)
     fc_json_put_span(out, fc_span_str(issuer->name));
     fc_buf_text(out, issuer->is_participant ? ",\"participant\":" : ",\"id\":");
     fc_json_put_span(out, fc_span_str(issuer->id));
-    fc_buf_text(out, ",\"schemes\":[");
-    for (uint32_t i = 0; i < issuer->scheme_count; i++) {
-        fc_buf_text(out, i > 0 ? "," : "");
-        fc_json_put_span(out, fc_span_str(issuer->schemes[i]));
-    }
-    if (issuer->key_count > 0)
-        fc_buf_text(out, "],\"keys\":[");
+    fc_trust_item_write_texts(out, "schemes", issuer->schemes, issuer->scheme_count);
     for (uint32_t i = 0; i < issuer->key_count; i++)
-        fc_buf_format(out, "%s\"%s\"", i > 0 ? "," : "", issuer->keys[i].fingerprint);
-    fc_buf_text(out, "]}");
+        fc_buf_format(out, "%s\"%s\"", i > 0 ? "," : ",\"keys\":[", issuer->keys[i].fingerprint);
+    fc_buf_text(out, issuer->key_count > 0 ? "]}" : "}");
 }
 
 static bool has_key(const struct fc_issuer *issuer, const char *fingerprint)
@@ -130,7 +113,7 @@ size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct 
 {
     const size_t start = out->len;
     const char *separator = "\n";
-    fc_buf_format(out, "{\"version\":%d,\"issuers\":[", VERSION);
+    fc_buf_format(out, "{\"version\":%d,\"issuers\":[", FC_TRUST_SECTION_VERSION);
     for (uint32_t i = 0; i < count; i++) {
         fc_buf_text(out, i > 0 ? ",\n" : "\n");
         write_issuer(&issuers[i], out);
@@ -154,51 +137,28 @@ size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct 
     return summary_len;
 }
 
-/* How much of a name a message quotes. */
-static int quoted_length(const char *name)
-{
-    return (int)fc_utf8_fit(fc_span_str(name), 40);
-}
-
-/* A member that this release does not know could restrict an issuer, so it must not be skipped. */
-static const char *unknown_member(const struct fc_json_view *object, const char *const *known)
-{
-    for (const struct fc_json_view *member = object->first; member; member = member->next)
-        if (!fc_span_is_one_of(member->name, known))
-            return (const char *)member->name.data;
-    return NULL;
-}
-
-/* Returns a member's text, or NULL if it is missing, empty or longer than `max`. */
-static const char *bounded_text(const struct fc_json_view *object, const char *name, size_t max)
-{
-    const char *text = fc_json_view_text(fc_json_view_get(object, name));
-    return text && text[0] && strlen(text) <= max ? text : NULL;
-}
-
 /* Reads either a DID, or a participant's id in lower-case hex, which excludes "id" and "keys".
  * Returns false if neither is valid. */
 static bool read_identity(const struct fc_json_view *json, struct fc_issuer *out)
 {
-    const char *did = bounded_text(json, "id", FC_ISSUER_ID_BYTES_MAX);
-    const char *hex = bounded_text(json, "participant", FC_ISSUER_ID_BYTES_MAX);
     out->is_participant = fc_json_view_get(json, "participant") != NULL;
-    out->id = out->is_participant ? hex : did;
-    if (!out->is_participant)
-        return did && strncmp(did, "did:", 4) == 0;
-    return hex && !fc_json_view_get(json, "id") && !fc_json_view_get(json, "keys") &&
-           fc_unhex(hex, out->participant.b, sizeof out->participant.b) == FC_OK &&
-           strcmp(hex, fc_hex_of(&out->participant)) == 0;
+    if (out->is_participant) {
+        out->id = fc_trust_item_participant(json, &out->participant);
+        return out->id && !fc_json_view_get(json, "id") && !fc_json_view_get(json, "keys");
+    }
+    out->id = fc_trust_item_text(json, "id", FC_ISSUER_ID_BYTES_MAX);
+    return out->id && strncmp(out->id, "did:", 4) == 0;
 }
 
-static bool read_schemes(const struct fc_json_view *list, struct fc_issuer *out)
+bool fc_issuer_read_schemes(const struct fc_json_view *item, struct fc_issuer *out)
 {
+    const struct fc_json_view *list = fc_json_view_get(item, "schemes");
     if (!fc_json_view_is_array(list) || list->count == 0 || list->count > FC_ISSUER_SCHEMES_MAX)
         return false;
-    for (const struct fc_json_view *item = list->first; item; item = item->next) {
-        if (!fc_json_view_text(item))
+    for (const struct fc_json_view *scheme = list->first; scheme; scheme = scheme->next) {
+        if (!fc_json_view_text(scheme))
             return false;
-        out->schemes[out->scheme_count++] = fc_json_view_text(item);
+        out->schemes[out->scheme_count++] = fc_json_view_text(scheme);
     }
     return true;
 }
@@ -231,14 +191,13 @@ static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_
     static const char *const known[] = {"name", "id", "participant", "schemes", "keys", NULL};
     struct fc_issuer *out = &issuers->items[issuers->count];
     const unsigned number = issuers->count + 1;
-    *out = (struct fc_issuer){.name = bounded_text(json, "name", FC_ISSUER_NAME_BYTES_MAX)};
+    *out = (struct fc_issuer){.name = fc_trust_item_text(json, "name", FC_ISSUER_NAME_BYTES_MAX)};
     if (!out->name)
         return fc_error_set(error, FC_E_FORMAT, "issuer %u needs a \"name\" of at most %d bytes",
                             number, FC_ISSUER_NAME_BYTES_MAX);
-    const char *unknown = unknown_member(json, known);
-    if (unknown)
-        return fc_error_set(error, FC_E_FORMAT, "issuer %u has the unknown member \"%.*s\"", number,
-                            quoted_length(unknown), unknown);
+    enum fc_err err = fc_trust_item_check(json, known, "issuer", number, error);
+    if (err != FC_OK)
+        return err;
     if (!read_identity(json, out))
         return fc_error_set(error, FC_E_FORMAT,
                             "issuer %u needs either a DID of at most %d bytes as its \"id\", with "
@@ -246,11 +205,10 @@ static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_
                             number, FC_ISSUER_ID_BYTES_MAX);
     if (fc_issuers_find(issuers, out->id))
         return fc_error_set(error, FC_E_FORMAT, "issuer %u is listed twice", number);
-    if (!read_schemes(fc_json_view_get(json, "schemes"), out))
+    if (!fc_issuer_read_schemes(json, out))
         return fc_error_set(error, FC_E_FORMAT, "issuer %u needs 1 to %d \"schemes\"", number,
                             FC_ISSUER_SCHEMES_MAX);
-    const enum fc_err err =
-        out->is_participant ? FC_OK : read_keys(fc_json_view_get(json, "keys"), keys, out);
+    err = out->is_participant ? FC_OK : read_keys(fc_json_view_get(json, "keys"), keys, out);
     if (err == FC_E_FORMAT)
         return fc_error_set(error, err,
                             "issuer %u needs 1 to %d \"keys\", each the fingerprint of a public "
@@ -264,21 +222,7 @@ static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_
 static enum fc_err read_section(const struct fc_json_view *root, struct fc_issuers *out,
                                 struct fc_error *error)
 {
-    static const char *const known[] = {"version", "issuers", "keys", NULL};
-    const struct fc_json_view *version = fc_json_view_get(root, "version");
-    const struct fc_json_view *list = fc_json_view_get(root, "issuers");
-    if (!version || version->kind != FC_JSON_INT || fc_json_view_real(version) != VERSION)
-        return fc_error_set(error, FC_E_FORMAT,
-                            "its \"version\" is not %d, the only one that this release reads",
-                            VERSION);
-    const char *unknown = unknown_member(root, known);
-    if (unknown)
-        return fc_error_set(error, FC_E_FORMAT, "it has the unknown member \"%.*s\"",
-                            quoted_length(unknown), unknown);
-    if (!fc_json_view_is_array(list) || list->count > FC_ISSUERS_MAX)
-        return fc_error_set(error, FC_E_FORMAT, "\"issuers\" must list at most %d issuers",
-                            FC_ISSUERS_MAX);
-
+    const struct fc_json_view *list = fc_json_view_get(root, FC_ISSUERS_SECTION);
     out->items = fc_arena_alloc(&out->arena, (list->count + 1) * sizeof *out->items);
     enum fc_err err = out->items ? FC_OK : FC_E_NOMEM;
     for (const struct fc_json_view *item = list->first; item && err == FC_OK; item = item->next)
@@ -288,9 +232,11 @@ static enum fc_err read_section(const struct fc_json_view *root, struct fc_issue
 
 enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out, struct fc_error *error)
 {
+    static const char *const members[] = {"version", FC_ISSUERS_SECTION, "keys", NULL};
     const struct fc_json_view *root = NULL;
     *out = (struct fc_issuers){0};
-    enum fc_err err = fc_json_view_load(&out->arena, data, true, &root, error);
+    enum fc_err err =
+        fc_trust_section_parse(&out->arena, data, members, FC_ISSUERS_MAX, &root, error);
     if (err == FC_OK)
         err = read_section(root, out, error);
     if (err == FC_OK) {
@@ -304,25 +250,7 @@ enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out, struct
 
 /* -- the section in force ---------------------------------------------------------------------- */
 
-/* A section that is unavailable or malformed is not an error: `out->state` reports it. */
-static enum fc_err load_section(struct fc_replica *replica, const struct fc_hash *manifest,
-                                struct fc_issuers *out)
-{
-    struct fc_buf data = {0};
-    enum fc_err err = fc_rules_section_data(replica, manifest, &data);
-    *out = (struct fc_issuers){.state = err == FC_E_AGAIN ? FC_ISSUERS_UNAVAILABLE
-                                                          : FC_ISSUERS_MALFORMED};
-    if (err == FC_OK)
-        err = fc_issuers_parse(fc_buf_span(&data), out, NULL);
-    fc_buf_finish(&data);
-    const bool unusable =
-        err == FC_E_AGAIN || err == FC_E_FORMAT || err == FC_E_BOUND || err == FC_E_SIGNATURE;
-    return unusable ? FC_OK : err;
-}
-
-/* Removes the schemes and keys that `later` does not grant. Returns whether the issuer can still
- * attest anything. */
-static bool narrow_issuer(struct fc_issuer *issuer, const struct fc_issuer *later)
+bool fc_issuer_narrow(struct fc_issuer *issuer, const struct fc_issuer *later)
 {
     uint32_t schemes = 0, keys = 0;
     for (uint32_t i = 0; i < issuer->scheme_count; i++) {
@@ -338,48 +266,36 @@ static bool narrow_issuer(struct fc_issuer *issuer, const struct fc_issuer *late
     return schemes > 0 && (keys > 0 || issuer->is_participant);
 }
 
-struct narrowing {
-    struct fc_replica *replica;
-    struct fc_issuers *issuers;
-};
-
-/* Keeps only what a later version of the section also grants. A rule is encoded as a takedown
- * record, whose `commitment` is the hash of the section's manifest. */
-static enum fc_err narrow_to_later_section(void *ctx, const struct fc_held *rule, uint64_t serial)
+static void narrow_issuers(struct fc_issuers *issuers, const struct fc_issuers *later)
 {
-    (void)serial;
-    const struct narrowing *narrowing = ctx;
-    struct fc_issuers *issuers = narrowing->issuers, later;
-    const enum fc_err err = load_section(narrowing->replica, &rule->takedown.commitment, &later);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < issuers->count; i++) {
-        const struct fc_issuer *later_issuer = fc_issuers_find(&later, issuers->items[i].id);
-        if (later_issuer && narrow_issuer(&issuers->items[i], later_issuer))
+        const struct fc_issuer *later_issuer = fc_issuers_find(later, issuers->items[i].id);
+        if (later_issuer && fc_issuer_narrow(&issuers->items[i], later_issuer))
             issuers->items[kept++] = issuers->items[i];
     }
     issuers->count = kept;
-    if (later.state != FC_ISSUERS_READY)
-        issuers->state = later.state;
-    fc_issuers_finish(&later);
-    return err;
+    if (later->state != FC_ISSUERS_READY)
+        issuers->state = later->state;
+}
+
+/* A section that is unavailable or malformed is not an error: its state reports it. */
+static enum fc_err take_version(void *ctx, const struct fc_trust_version *version)
+{
+    struct fc_issuers *issuers = ctx, read = {.state = version->state};
+    const enum fc_err err =
+        read.state == FC_ISSUERS_READY ? fc_issuers_parse(version->data, &read, NULL) : FC_OK;
+    if (version->is_later) {
+        narrow_issuers(issuers, &read);
+        fc_issuers_finish(&read);
+    } else {
+        *issuers = read;
+    }
+    return err == FC_E_NOMEM ? err : FC_OK;
 }
 
 enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *out)
 {
-    const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    const struct fc_hash federation = fc_replica_federation(replica);
-    const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
-    const struct fc_ruling ruling = fc_ledger_ruling(ledger, &federation, &name);
-    bool disputed = false;
     *out = (struct fc_issuers){0};
-    if (ruling.rule.kind != FC_RULE_SECTION)
-        return FC_OK;
-    const enum fc_err err = load_section(replica, &ruling.held->takedown.commitment, out);
-    (void)fc_ledger_charter(ledger, &disputed);
-    if (err != FC_OK || !disputed)
-        return err;
-    /* Visit the versions of the section whose serial number is higher than that of the one in
-     * force. */
-    return fc_ledger_each_section(ledger, &federation, &name, ruling.rule.serial,
-                                  narrow_to_later_section, &(struct narrowing){replica, out});
+    return fc_trust_section_each(replica, FC_ISSUERS_SECTION, take_version, out);
 }

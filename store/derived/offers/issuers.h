@@ -5,9 +5,8 @@
 #ifndef FC_STORE_DERIVED_OFFERS_ISSUERS_H
 #define FC_STORE_DERIVED_OFFERS_ISSUERS_H
 
-#include "store/core/replica/replica.h"
+#include "store/derived/offers/trust_section.h"
 #include "store/model/codes/codes.h"
-#include "store/util/json/view_load.h"
 
 #define FC_ISSUERS_SECTION "issuers"
 
@@ -35,15 +34,6 @@ struct fc_issuer {
     struct fc_issuer_key keys[FC_ISSUER_KEYS_MAX];
     uint32_t key_count;
 };
-
-enum fc_issuers_state {
-    FC_ISSUERS_NONE, /* the rules have no such section */
-    FC_ISSUERS_READY,
-    FC_ISSUERS_UNAVAILABLE, /* it has not arrived */
-    FC_ISSUERS_MALFORMED,
-};
-
-const char *fc_issuers_state_name(enum fc_issuers_state state); /* as the API shows it */
 
 struct fc_issuers { /* all zero: there are none */
     enum fc_issuers_state state;
@@ -74,6 +64,13 @@ const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const 
 /* Returns whether the issuer may attest the scheme. Permission for a scheme includes its editions
  * and levels. */
 bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *scheme);
+
+/* Reads the member "schemes" of an issuer or a mirror. Returns false if it is not valid. */
+bool fc_issuer_read_schemes(const struct fc_json_view *item, struct fc_issuer *out);
+
+/* Removes the schemes and keys that `later` does not grant. Returns whether the issuer can still
+ * attest anything. */
+bool fc_issuer_narrow(struct fc_issuer *issuer, const struct fc_issuer *later);
 
 /* Computes the JWK thumbprint (RFC 7638) of a public key. Returns FC_E_FORMAT if it is not an OKP,
  * EC or RSA key or has a private part, or FC_E_NOMEM. */

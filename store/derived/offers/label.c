@@ -49,9 +49,10 @@ static bool read_digest(const struct fc_json_view *item, struct fc_hash *out)
 }
 
 /* What the types of a listed credential say: that it is an offer, that it is something else, or
- * that it holds a provider's answers for Tagus level 1. Generic types say nothing. */
+ * that it holds a provider's answers for Tagus level 1. Generic types say nothing. `other` is also
+ * set by a type that this release does not know, and `known` only by those that it does. */
 struct item_types {
-    bool offer, other, level_1;
+    bool offer, other, known, level_1;
 };
 
 /* Adds the types in `text` to `types`. Some compliance engines join several with commas. */
@@ -70,6 +71,7 @@ static void classify_types(const char *text, struct item_types *types)
             types->offer = true;
         else if (!fc_is_one_of(local, generic))
             types->other = true;
+        types->known |= class != FC_CLASS_UNKNOWN && !fc_is_one_of(local, generic);
         types->level_1 |= strcmp(local, "labelLevel1") == 0;
     }
 }
@@ -92,6 +94,7 @@ static bool read_item(const struct fc_json_view *json, struct fc_label_item *out
     out->id = fc_member_id(json);
     /* An item may be an offer unless all its specific types say that it is something else. */
     out->may_be_offer = out->id && (types.offer || !types.other);
+    out->is_unclear = out->id && !out->may_be_offer && !types.known && !types.level_1;
     out->is_level_1 = types.level_1;
     return true;
 }
@@ -123,6 +126,12 @@ static enum fc_err read_items(const struct fc_signed_credential *credential, str
             if (read_item(json, &items[out->item_count]))
                 out->item_count++;
     out->items = items;
+    /* Beside an offer, an unknown type is most likely one of its parts. */
+    bool has_offer = false;
+    for (uint32_t i = 0; i < out->item_count; i++)
+        has_offer |= items[i].may_be_offer;
+    for (uint32_t i = 0; i < out->item_count; i++)
+        items[i].is_unclear &= !has_offer;
     return FC_OK;
 }
 

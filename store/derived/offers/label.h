@@ -13,7 +13,8 @@ struct fc_label_item { /* a credential that the label lists */
     const char *id;    /* may be NULL */
     struct fc_hash digest;
     bool may_be_offer; /* by the type that the label gives it */
-    bool is_level_1;   /* it holds the provider's answers for Tagus level 1 */
+    bool is_unclear; /* it has an id, but its type says neither that it is an offer nor what else */
+    bool is_level_1; /* it holds the provider's answers for Tagus level 1 */
 };
 
 /* A credentialStatus entry: the bit in a status list that revokes or suspends the label. */

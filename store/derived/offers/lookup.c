@@ -5,6 +5,8 @@
 
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/batch.h"
+#include "store/derived/offers/linked_digest.h"
+#include "store/derived/offers/standing.h"
 #include "store/derived/offers/survey.h"
 #include "store/index/postings/supplements.h"
 #include "store/util/sorted.h"
@@ -99,9 +101,13 @@ static enum fc_err copy_attestations(struct fc_replica *replica, struct fc_span 
     struct fc_attestations all;
     enum fc_err err = fc_attestations_unpack(stored, &arena, &all);
     for (uint32_t i = 0; i < all.count && err == FC_OK; i++) {
-        err = find_carrier(replica, &all.items[i]);
-        if (err == FC_OK && (with_labels || all.items[i].kind != FC_ATTESTATION_LABEL))
-            fc_attestation_pack(&all.items[i], out);
+        struct fc_attestation attestation = all.items[i];
+        err = find_carrier(replica, &attestation);
+        if (err == FC_OK)
+            err = fc_standing_apply(replica->derived ? replica->source : replica, &arena,
+                                    &attestation);
+        if (err == FC_OK && (with_labels || attestation.kind != FC_ATTESTATION_LABEL))
+            fc_attestation_pack(&attestation, out);
         if (err == FC_E_MISSING)
             err = FC_OK;
     }
@@ -174,7 +180,28 @@ enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,
     return err;
 }
 
+enum fc_err fc_offers_linked_digest(struct fc_replica *replica, const struct fc_hash *participant,
+                                    const struct fc_hash *key_hash, struct fc_hash *out)
+{
+    struct fc_offer_run run;
+    *out = (struct fc_hash){{0}};
+    if (!is_ready(replica))
+        return FC_OK;
+    enum fc_err err = fc_offer_run_open(&run, replica, NULL);
+    if (err == FC_OK)
+        err = fc_linked_digest_of_entry(&run, participant, key_hash, out);
+    fc_offer_run_close(&run);
+    return err;
+}
+
 /* -- what is pending --------------------------------------------------------------------------- */
+
+/* Anything may be attested as long as the issuers or the mirrors can be used. */
+static enum fc_issuers_state trust_state(const struct fc_offer_run *run)
+{
+    return run->mirrors.count > 0 || run->issuers.state == FC_ISSUERS_NONE ? run->mirrors.state
+                                                                           : run->issuers.state;
+}
 
 enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out)
 {
@@ -187,7 +214,7 @@ enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *
     if (err == FC_OK)
         err = fc_offer_survey_compare(&run, &survey);
     if (err == FC_OK)
-        *out = (struct fc_offers_state){fc_offer_survey_pending(&run, &survey), run.issuers.state};
+        *out = (struct fc_offers_state){fc_offer_survey_pending(&run, &survey), trust_state(&run)};
     fc_offer_survey_finish(&survey);
     fc_offer_run_close(&run);
     return err;

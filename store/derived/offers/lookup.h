@@ -8,6 +8,7 @@
 #ifndef FC_STORE_DERIVED_OFFERS_LOOKUP_H
 #define FC_STORE_DERIVED_OFFERS_LOOKUP_H
 
+#include "store/derived/offers/identities.h"
 #include "store/derived/offers/issuers.h"
 #include "store/model/description/attestation.h"
 #include "store/model/description/supplement.h"
@@ -59,10 +60,17 @@ FC_MUST_USE enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,
                                                      const struct fc_hash *participant,
                                                      struct fc_buf *out);
 
+/* Computes the digest of the entries that an offer links now (linked_digest.h). It is zero if there
+ * is no such offer, or the index is not ready. */
+FC_MUST_USE enum fc_err fc_offers_linked_digest(struct fc_replica *replica,
+                                                const struct fc_hash *participant,
+                                                const struct fc_hash *key_hash,
+                                                struct fc_hash *out);
+
 struct fc_offers_state {
     /* Roughly how many entries still wait for a batch. It is 0 only if none does. */
     uint64_t pending;
-    enum fc_issuers_state issuers; /* whether the list of trusted issuers could be loaded */
+    enum fc_issuers_state issuers; /* whether there are trusted issuers or mirrors */
 };
 
 FC_MUST_USE enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out);

@@ -4,7 +4,7 @@
 #include "store/util/splitmix.h"
 
 /* The scopes of the names that belong to no feed or status list. */
-enum { SCOPE_DOC = 1, SCOPE_LABELLED, SCOPE_ISSUER, SCOPE_PUBLIC };
+enum { SCOPE_DOC = 1, SCOPE_LABELLED, SCOPE_ISSUER, SCOPE_PUBLIC, SCOPE_IDENTITIES, SCOPE_MEMBERS };
 
 /* The scope of an entry's name is the first 8 bytes of its participant's id. Names about the
  * participant itself use the bitwise complement of that scope, so that they cannot collide with its
@@ -53,6 +53,16 @@ struct fc_offer_name fc_offer_name_of_issuer(const char *id)
 struct fc_offer_name fc_offer_name_of_public_evidence(void)
 {
     return (struct fc_offer_name){SCOPE_PUBLIC, 0};
+}
+
+struct fc_offer_name fc_offer_name_of_identities(void)
+{
+    return (struct fc_offer_name){SCOPE_IDENTITIES, 0};
+}
+
+struct fc_offer_name fc_offer_name_of_members(void)
+{
+    return (struct fc_offer_name){SCOPE_MEMBERS, 0};
 }
 
 struct fc_offer_name fc_offer_name_of_doc(uint32_t doc)

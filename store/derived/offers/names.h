@@ -33,11 +33,15 @@ bool fc_offer_name_is_holder(struct fc_offer_name name);
 
 /* These three name inputs other than documents (facts.h). The first names a participant's certified
  * name and URL and, for restricted offers, the state of its public feed. The second names an
- * issuer's entry in the rules. The third names all public evidence at once, and is used only for
- * restricted offers. */
+ * issuer's or a mirror's entry in the rules. The third names all public evidence at once, and is
+ * used only for restricted offers. */
 struct fc_offer_name fc_offer_name_of_feed(const struct fc_hash *participant);
 struct fc_offer_name fc_offer_name_of_issuer(const char *id);
 struct fc_offer_name fc_offer_name_of_public_evidence(void);
+
+/* These two name the section "identities", and the set of members with their names and URLs. */
+struct fc_offer_name fc_offer_name_of_identities(void);
+struct fc_offer_name fc_offer_name_of_members(void);
 
 /* Names a document by its number in the search index. The name is reported as changed when the
  * document vanishes. */

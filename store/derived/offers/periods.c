@@ -1,10 +1,28 @@
 /* Each scheme has a table of pages (pages.h). A document's record there is a list of periods, each
- * a start and an exclusive end in 32-bit Unix seconds. */
+ * a start and an exclusive end in 32-bit Unix seconds, and a 32-bit tag. */
 #include "store/derived/offers/periods.h"
 #include "store/kv/core/scan.h"
 #include "store/model/codes/schemes.h"
+#include "store/util/sorted.h"
 
-enum { PAGE_BITS = 9, PERIOD_BYTES = 8 };
+enum { PAGE_BITS = 9, PERIOD_BYTES = 12 };
+
+/* The tags of a label without a caveat, and of any attestation with a caveat that is stored. */
+enum { TAG_LABEL, TAG_CAVEAT };
+
+uint32_t fc_periods_issuer_tag(const struct fc_hash *participant)
+{
+    return fc_get_be32(participant->b) | 1U << 31;
+}
+
+static uint32_t tag_of(const struct fc_attestation *attestation)
+{
+    if (fc_attestation_caveats(attestation, 0) != 0)
+        return TAG_CAVEAT;
+    return attestation->kind == FC_ATTESTATION_LABEL
+               ? TAG_LABEL
+               : fc_periods_issuer_tag(&attestation->participant);
+}
 
 /* Returns the key prefix of a list of schemes. Attestations of offers have lists 0 and 1, and those
  * of providers have lists 2 and 3.
@@ -44,9 +62,10 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
         uint8_t period[PERIOD_BYTES];
         if (attestation->problem != FC_PROBLEM_NONE)
             continue;
-        fc_put_be32(period, seconds_of(attestation->from_ms));
-        fc_put_be32(period + 4,
-                    attestation->until_ms > 0 ? seconds_of(attestation->until_ms) : UINT32_MAX);
+        const uint64_t end_ms = fc_attestation_end_ms(attestation);
+        fc_put_be32(period, seconds_of(fc_attestation_start_ms(attestation)));
+        fc_put_be32(period + 4, end_ms > 0 ? seconds_of(end_ms) : UINT32_MAX);
+        fc_put_be32(period + 8, tag_of(attestation));
         /* File the period under the scheme and under each broader one. Adding an empty span deletes
          * the document's record. */
         const struct fc_scheme_matches matches = fc_scheme_matches(attestation->scheme);
@@ -64,6 +83,7 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
  * into chunks of 65,536. The matches of one chunk are gathered in a plain bitmap, which is added to
  * `docs` when the scan moves on to another chunk. */
 struct collector {
+    const struct fc_periods_query *query;
     uint32_t now, chunk;
     uint32_t seconds_to_change; /* from `now` + 1 to the next start or end */
     struct fc_docs_bits bits;   /* the matches in `chunk` that are not yet in `docs` */
@@ -81,18 +101,28 @@ static enum fc_err flush_chunk(struct collector *collector, uint32_t next_chunk)
     return err;
 }
 
+static bool has_caveat(const struct fc_periods_query *query, uint32_t tag)
+{
+    const size_t count = query->doubtful.len / sizeof tag;
+    return tag == TAG_CAVEAT ||
+           (count > 0 && bsearch(&tag, query->doubtful.data, count, sizeof tag, fc_compare_u32));
+}
+
 /* Sets the bit of each document with a period that contains `now`. This is a search's inner loop,
  * so it avoids branches. */
 static enum fc_err collect_page(struct collector *collector, struct fc_span key, struct fc_span row)
 {
     struct fc_page_reader reader = fc_page_reader(key, row, PAGE_BITS);
     const uint32_t chunk = reader.first >> FC_DOCS_CHUNK_BITS, now = collector->now;
+    const bool is_strict = collector->query->is_strict;
     const enum fc_err err = chunk == collector->chunk ? FC_OK : flush_chunk(collector, chunk);
     while (fc_page_next(&reader)) {
         uint64_t valid = 0;
         for (size_t at = 0; at + PERIOD_BYTES <= reader.record.len; at += PERIOD_BYTES) {
             const uint32_t from = fc_get_be32(reader.record.data + at);
             const uint32_t until = fc_get_be32(reader.record.data + at + 4);
+            if (is_strict && has_caveat(collector->query, fc_get_be32(reader.record.data + at + 8)))
+                continue;
             /* The period's next change is its start if that is still to come, and otherwise its
              * end. For a period that has ended, the subtraction wraps round to a large number.
              * Subtracting 1 makes that happen also if it ends exactly now. */
@@ -112,7 +142,8 @@ static enum fc_err collect_attested(const struct fc_periods_query *query, bool c
 {
     const struct fc_page_table table = table_of(query->of_provider, counted, scheme);
     /* Without a clock, use the last possible second, which only periods without an end contain. */
-    struct collector collector = {.now = query->now_ms > 0 ? seconds_of(query->now_ms)
+    struct collector collector = {.query = query,
+                                  .now = query->now_ms > 0 ? seconds_of(query->now_ms)
                                                            : UINT32_MAX - 1,
                                   .seconds_to_change = UINT32_MAX,
                                   .docs = docs};

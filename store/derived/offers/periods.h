@@ -15,10 +15,17 @@
 void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
                       struct fc_attestations attestations, bool remove);
 
+/* The short form of an issuer's id, by which a period says whose register it is from. */
+uint32_t fc_periods_issuer_tag(const struct fc_hash *participant);
+
 struct fc_periods_query {
     struct fc_txn *txn; /* from fc_index_view */
     bool of_provider;   /* selects attestations of the provider instead of the offer */
-    uint64_t now_ms;    /* if 0, only attestations without an end count */
+    /* `is_strict` leaves out attestations with a caveat. `doubtful` has the sorted tags of the
+     * issuers that have one now (standing.h). */
+    bool is_strict;
+    struct fc_span doubtful;
+    uint64_t now_ms; /* if 0, only attestations without an end count */
     /* Tells the caller how long the result stays true. A query lowers this time to the next start
      * or end among the periods that it reads. */
     uint64_t *next_change_ms;

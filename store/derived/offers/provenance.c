@@ -33,6 +33,8 @@ enum fc_err fc_offer_provenance_get(struct fc_replica *replica, const struct fc_
     struct fc_participant who;
     struct fc_document document = {0};
     struct fc_buf list_entry = {0};
+    struct fc_identities identities = {0};
+    struct fc_origin_marks marks;
     enum fc_err err = FC_OK;
     fc_buf_clear(&out->provenance);
     const bool is_member = fc_ledger_participant(replica->ledger, participant, &who) == FC_OK;
@@ -42,8 +44,11 @@ enum fc_err fc_offer_provenance_get(struct fc_replica *replica, const struct fc_
         fc_document_index_cached(NULL, content, NULL, &document, NULL, NULL) == FC_OK &&
         document.about.list)
         err = fc_offer_list_entry(replica, participant, document.about.list, &list_entry);
-    fc_provenance_pack(&out->provenance, certificate->name, certificate->url,
-                       fc_buf_span(&list_entry));
+    if (err == FC_OK)
+        err = fc_identities_refresh(replica->derived ? replica->source : replica, &identities);
+    fc_identities_signer_marks(&identities, certificate, &marks);
+    fc_provenance_pack(&out->provenance, certificate->name, &marks, fc_buf_span(&list_entry));
+    fc_identities_finish(&identities);
     fc_document_finish(&document);
     fc_buf_finish(&list_entry);
     return err == FC_OK ? fc_buf_check(&out->provenance) : err;

@@ -10,12 +10,35 @@
 
 enum { DAY_MS = 24 * 60 * 60 * 1000 };
 
+static bool differs(const struct fc_hash *listed, const struct fc_hash *now)
+{
+    return !fc_hash_is_zero(listed) && !fc_hash_is_zero(now) && !fc_hash_eq(listed, now);
+}
+
+bool fc_register_offer_was_edited(const struct fc_register_offer *listed,
+                                  const struct fc_register_offer *now)
+{
+    return differs(&listed->sha256, &now->sha256) ||
+           differs(&listed->linked_sha256, &now->linked_sha256);
+}
+
+const char *fc_register_row_media_type(const struct fc_register_row *row)
+{
+    return row->list || fc_hash_is_zero(&row->holder) ? FC_REGISTER_V2_MEDIA_TYPE
+                                                      : FC_REGISTER_MEDIA_TYPE;
+}
+
 static void write_member(struct fc_buf *out, const char *name, const char *text)
 {
     if (!text)
         return;
     fc_buf_format(out, ",\"%s\":", name);
     fc_json_put_span(out, fc_span_str(text));
+}
+
+static void write_hash(struct fc_buf *out, const char *name, const struct fc_hash *hash)
+{
+    write_member(out, name, fc_hash_is_zero(hash) ? NULL : fc_hex_of(hash));
 }
 
 static void write_name(const struct fc_register_row *row, struct fc_buf *out)
@@ -54,16 +77,22 @@ void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out
     write_member(out, "validFrom", row->valid_from);
     write_member(out, "expires", row->valid_until);
     write_member(out, "certificationStatus", row->withdrawn ? INACTIVE : ACTIVE);
+    write_member(out, "statusReason", row->absent ? "absent" : NULL);
+    write_member(out, "isBasedOn", row->list);
 
     fc_buf_text(out, ",\"about\":{\"@type\":\"Organization\"");
-    write_member(out, "identifier", fc_hex_of(&row->holder));
+    write_hash(out, "identifier", &row->holder);
     write_member(out, "name", row->holder_name);
+    write_member(out, "url", row->website);
+    if (row->company_numbers.count > 0)
+        fc_trust_item_write_texts(out, "companyNumbers", row->company_numbers.items,
+                                  row->company_numbers.count);
     for (uint32_t i = 0; i < row->offer_count; i++) {
         const struct fc_register_offer *offer = &row->offers[i];
         fc_buf_text(out, i > 0 ? ",{\"@id\":" : ",\"makesOffer\":[{\"@id\":");
         fc_json_put_span(out, fc_span_str(offer->key));
-        if (!fc_hash_is_zero(&offer->sha256))
-            write_member(out, "sha256", fc_hex_of(&offer->sha256));
+        write_hash(out, "sha256", &offer->sha256);
+        write_hash(out, "linkedSha256", &offer->linked_sha256);
         fc_buf_text(out, i + 1 < row->offer_count ? "}" : "}]");
     }
     fc_buf_text(out, "}}\n");
@@ -109,6 +138,8 @@ static enum fc_err read_offers(const struct fc_json_view *list, struct fc_arena 
             return FC_E_FORMAT;
         if (!read_hash(item, "sha256", &offer->sha256))
             offer->sha256 = (struct fc_hash){{0}};
+        if (!read_hash(item, "linkedSha256", &offer->linked_sha256))
+            offer->linked_sha256 = (struct fc_hash){{0}};
     }
     return FC_OK;
 }
@@ -123,15 +154,48 @@ static const struct fc_code *read_scheme(const struct fc_json_view *root)
     return with_level ? with_level : scheme;
 }
 
+static bool read_numbers(const struct fc_json_view *list, struct fc_identity_values *out)
+{
+    if (!list)
+        return true;
+    if (!fc_json_view_is_array(list) || list->count > FC_IDENTITY_VALUES_MAX)
+        return false;
+    for (const struct fc_json_view *item = list->first; item; item = item->next) {
+        char number[FC_IDENTITY_VALUE_BYTES];
+        const char *text = fc_json_view_text(item);
+        if (!text || !fc_identity_normalise(FC_IDENTITY_NUMBER, item->text, number) ||
+            strcmp(text, number) != 0)
+            return false;
+        out->items[out->count++] = text;
+    }
+    return true;
+}
+
+/* Release 0.5 ignores all but the id, so the other members cannot spoil a row of the first format.
+ */
+static bool read_holder(const struct fc_json_view *root, bool is_v2, struct fc_register_row *out)
+{
+    const struct fc_json_view *holder = fc_json_view_get(root, "about");
+    const bool has_website = read_text(holder, "url", &out->website);
+    const bool has_numbers =
+        read_numbers(fc_json_view_get(holder, "companyNumbers"), &out->company_numbers);
+    if (is_v2 && !(has_website && has_numbers && read_text(root, "isBasedOn", &out->list)))
+        return false;
+    if (is_v2 && !fc_json_view_get(holder, "identifier"))
+        return out->website || out->company_numbers.count > 0;
+    return read_hash(holder, "identifier", &out->holder);
+}
+
 static bool read_fields(const struct fc_json_view *root, struct fc_register_row *out)
 {
     const struct fc_json_view *holder = fc_json_view_get(root, "about");
     const struct fc_json_view *status = fc_json_view_get(root, "certificationStatus");
     out->scheme = read_scheme(root);
     out->withdrawn = !fc_json_view_is(status, ACTIVE);
+    out->absent =
+        out->withdrawn && fc_json_view_is(fc_json_view_get(root, "statusReason"), "absent");
     return out->scheme && fc_json_view_is(fc_json_view_get(root, "@type"), "Certification") &&
            read_text(root, "@id", &out->key) && out->key &&
-           read_hash(holder, "identifier", &out->holder) &&
            read_text(holder, "name", &out->holder_name) &&
            read_text(root, "alternateName", &out->service) &&
            read_text(root, "description", &out->scope) &&
@@ -140,7 +204,7 @@ static bool read_fields(const struct fc_json_view *root, struct fc_register_row 
            read_day(root, "expires", &out->valid_until);
 }
 
-enum fc_err fc_register_row_read(struct fc_span key, struct fc_span document,
+enum fc_err fc_register_row_read(const struct fc_entry *entry, struct fc_span document,
                                  struct fc_arena *arena, struct fc_register_row *out)
 {
     const struct fc_json_view *root = NULL;
@@ -148,7 +212,9 @@ enum fc_err fc_register_row_read(struct fc_span key, struct fc_span document,
     const enum fc_err err = fc_json_view_load(arena, document, true, &root, NULL);
     if (err == FC_E_NOMEM)
         return err;
-    if (err != FC_OK || !read_fields(root, out) || !fc_span_eq(key, fc_span_str(out->key)))
+    const bool is_v2 = fc_span_eq(entry->media_type, fc_span_str(FC_REGISTER_V2_MEDIA_TYPE));
+    if (err != FC_OK || !read_fields(root, out) || !read_holder(root, is_v2, out) ||
+        !fc_span_eq(entry->key, fc_span_str(out->key)))
         return FC_E_FORMAT;
     return read_offers(fc_json_view_get(fc_json_view_get(root, "about"), "makesOffer"), arena, out);
 }

@@ -17,9 +17,19 @@ enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *repli
     enum fc_err err = fc_layer_open(&run->layers[0], replica);
     if (err == FC_OK && replica->derived)
         err = fc_layer_open(&run->layers[1], replica->source);
+    if (err == FC_OK)
+        err = fc_issuers_in_force(fc_offer_run_public_layer(run)->replica, &run->issuers);
     if (err != FC_OK)
         return err;
-    return fc_issuers_in_force(fc_offer_run_public_layer(run)->replica, &run->issuers);
+    return fc_mirrors_in_force(fc_offer_run_public_layer(run)->replica, &run->mirrors);
+}
+
+enum fc_err fc_offer_run_load_identities(struct fc_offer_run *run)
+{
+    struct fc_replica *public = fc_offer_run_public_layer(run)->replica;
+    run->holders.ledger = public->ledger;
+    run->holders.identities = &run->identities;
+    return fc_identities_refresh(public, &run->identities);
 }
 
 void fc_offer_run_close(struct fc_offer_run *run)
@@ -27,6 +37,9 @@ void fc_offer_run_close(struct fc_offer_run *run)
     fc_layer_close(&run->layers[1]);
     fc_layer_close(&run->layers[0]);
     fc_issuers_finish(&run->issuers);
+    fc_mirrors_finish(&run->mirrors);
+    fc_identities_finish(&run->identities);
+    fc_holder_matcher_finish(&run->holders);
     fc_docs_destroy(run->triggers.names);
     fc_docs_destroy(run->triggers.urgent_names);
     fc_docs_destroy(run->triggers.docs);
@@ -60,6 +73,24 @@ void fc_offer_job_watch(struct fc_offer_job *job, struct fc_offer_name name)
 {
     const uint32_t hash = fc_offer_name_hash(name);
     fc_buf_append(&job->watched, &hash, sizeof hash);
+}
+
+const struct fc_certificate *fc_offer_run_watch_member(const struct fc_offer_run *run,
+                                                       struct fc_offer_job *job,
+                                                       const struct fc_hash *participant)
+{
+    fc_offer_job_watch(job, fc_offer_name_of_feed(participant));
+    fc_offer_job_watch(job, fc_offer_name_of_identities());
+    return fc_offer_run_certificate(run, participant);
+}
+
+bool fc_offer_run_speaks_for(const struct fc_offer_run *run, const struct fc_certificate *member,
+                             const char *id)
+{
+    if (run->checks->speaks_for(member->url, id))
+        return true;
+    const struct fc_hash *owner = fc_identities_owner_of_iri(&run->identities, id);
+    return owner && fc_hash_eq(owner, &member->participant);
 }
 
 void fc_offer_job_finish(struct fc_offer_job *job)

@@ -11,7 +11,9 @@
 #define FC_STORE_DERIVED_OFFERS_RUN_H
 
 #include "store/derived/offers/checks.h"
+#include "store/derived/offers/holder_match.h"
 #include "store/derived/offers/layer.h"
+#include "store/derived/offers/mirrors.h"
 #include "store/derived/offers/names.h"
 #include "store/derived/offers/pages.h"
 #include "store/util/hash_map.h"
@@ -33,6 +35,10 @@ struct fc_offer_run {
     uint32_t layer_count;
     const struct fc_issuer_checks *checks;
     struct fc_issuers issuers;
+    struct fc_mirrors mirrors;
+    /* Only fc_offer_run_load_identities sets these two, because most runs need neither. */
+    struct fc_identities identities;
+    struct fc_holder_matcher holders;
     struct fc_offer_triggers triggers;
     struct fc_desc_cache *description_cache; /* may be NULL */
     struct fc_arena arena;                   /* backs the caches */
@@ -45,6 +51,9 @@ struct fc_offer_run {
 FC_MUST_USE enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,
                                           const struct fc_issuer_checks *checks);
 void fc_offer_run_close(struct fc_offer_run *run);
+
+/* Call it before a job runs or an offer is attested. Returns FC_E_NOMEM or a store error. */
+FC_MUST_USE enum fc_err fc_offer_run_load_identities(struct fc_offer_run *run);
 
 static inline struct fc_offer_layer *fc_offer_run_public_layer(struct fc_offer_run *run)
 {
@@ -76,6 +85,15 @@ struct fc_offer_job {
 /* Adds a name to the job's watch list, so that the job runs again when what it names changes. */
 void fc_offer_job_watch(struct fc_offer_job *job, struct fc_offer_name name);
 void fc_offer_job_finish(struct fc_offer_job *job);
+
+/* As fc_offer_run_certificate. The job also watches the member's name, URL and identities. */
+const struct fc_certificate *fc_offer_run_watch_member(const struct fc_offer_run *run,
+                                                       struct fc_offer_job *job,
+                                                       const struct fc_hash *participant);
+
+/* Returns whether a DID or URL is a member's own, by its certificate or its identities. */
+bool fc_offer_run_speaks_for(const struct fc_offer_run *run, const struct fc_certificate *member,
+                             const char *id);
 
 /* Returns the table that stores the jobs' watch lists. */
 struct fc_page_table fc_offer_watched_table(void);

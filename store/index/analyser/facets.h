@@ -135,6 +135,9 @@ struct fc_facet_definition {
       "a scheme, such as `gaia-x-l2` or `secnumcloud`, that a trusted issuer attests for this "    \
       "offer now",                                                                                 \
       .number = 26, CODES(SCHEME), .strict = true, .values = FC_SCHEME_EXAMPLES)                   \
+    X(ATTESTED_STRICT, "attested-strict", "",                                                      \
+      "as `attested`, but only without a caveat, such as an edit or a silent issuer",              \
+      .number = 28, CODES(SCHEME), .strict = true, .values = FC_SCHEME_EXAMPLES)                   \
     X(PROVIDER_ATTESTED, "provider-attested", "",                                                  \
       "a scheme that a trusted register lists for the offer's provider as a whole",                \
       .number = 27, CODES(SCHEME), .strict = true, .values = FC_SCHEME_EXAMPLES)                   \
@@ -162,6 +165,12 @@ _Static_assert(FC_FACETS <= 30, "a mask of facets must fit an int: make an attri
 enum { FC_FACETS_ALL = (1 << FC_FACETS) - 1 };
 
 extern const struct fc_facet_definition fc_facets[FC_FACETS];
+
+/* Whether the facet's values come from attestations. */
+static inline bool fc_facet_is_attested(enum fc_facet facet)
+{
+    return facet >= FC_FACET_ATTESTED && facet <= FC_FACET_PROVIDER_ATTESTED;
+}
 
 /* Returns the facet with this protocol number, or FC_FACETS if there is none. */
 enum fc_facet fc_facet_numbered(uint64_t number);

@@ -28,7 +28,7 @@ static bool needs_follow_up(const struct fc_entry *entry, const struct fc_descri
 {
     if (about->has_links || about->has_evidence)
         return true;
-    if (fc_span_eq(entry->media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE)))
+    if (fc_is_register_media_type(entry->media_type))
         return true;
     /* Others may refer to an offer by its credential's id instead of its key. */
     const char *credential_id = about->credential ? about->credential->id : NULL;

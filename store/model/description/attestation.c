@@ -1,5 +1,7 @@
 #include "store/model/description/attestation.h"
 
+#include "store/model/codes/schemes.h"
+#include "store/model/description/list_entry.h"
 #include "store/util/limits.h"
 #include "store/util/pack.h"
 
@@ -11,7 +13,7 @@ static const struct {
 } problems[] = {FC_ATTESTATION_PROBLEM_TABLE(PROBLEM)};
 #undef PROBLEM
 
-enum { PACKED_FIELDS = 14 };
+enum { PACKED_FIELDS = 14, EXTENSION_FIELDS = 10 };
 
 const char *fc_attestation_problem_name(enum fc_attestation_problem problem)
 {
@@ -32,14 +34,95 @@ const char *fc_attestation_kind_name(enum fc_attestation_kind kind)
     return names[kind];
 }
 
+uint64_t fc_attestation_start_ms(const struct fc_attestation *attestation)
+{
+    const uint64_t checked_ms = attestation->mirror.checked_ms;
+    /* A check that is dated ahead must not keep a copy current for longer. */
+    if (checked_ms > attestation->from_ms + FC_LIST_CLOCK_SKEW_MS)
+        return checked_ms - FC_LIST_CLOCK_SKEW_MS;
+    return attestation->from_ms;
+}
+
+uint64_t fc_attestation_end_ms(const struct fc_attestation *attestation)
+{
+    const uint64_t own_ms = attestation->until_ms, mirror_ms = attestation->mirror.until_ms;
+    return mirror_ms > 0 && (own_ms == 0 || mirror_ms < own_ms) ? mirror_ms : own_ms;
+}
+
+static bool has_passed(uint64_t at_ms, uint64_t now_ms)
+{
+    return at_ms > 0 && now_ms >= at_ms;
+}
+
+bool fc_attestation_is_stale(const struct fc_attestation *attestation, uint64_t now_ms)
+{
+    return has_passed(attestation->mirror.until_ms, now_ms);
+}
+
 enum fc_attestation_state fc_attestation_state(const struct fc_attestation *attestation,
                                                uint64_t now_ms)
 {
     if (attestation->problem != FC_PROBLEM_NONE)
         return problems[attestation->problem].ends ? FC_ATTESTATION_ENDED : FC_ATTESTATION_INVALID;
-    if (attestation->until_ms > 0 && now_ms >= attestation->until_ms)
+    if (has_passed(fc_attestation_end_ms(attestation), now_ms))
         return FC_ATTESTATION_EXPIRED;
-    return now_ms < attestation->from_ms ? FC_ATTESTATION_NOT_YET : FC_ATTESTATION_CURRENT;
+    return now_ms < fc_attestation_start_ms(attestation) ? FC_ATTESTATION_NOT_YET
+                                                         : FC_ATTESTATION_CURRENT;
+}
+
+unsigned fc_attestation_caveats(const struct fc_attestation *attestation, uint64_t now_ms)
+{
+    unsigned caveats = attestation->caveats;
+    if (attestation->edited)
+        caveats |= 1U << FC_CAVEAT_EDITED;
+    if (has_passed(attestation->issuer_expires_ms, now_ms))
+        caveats |= 1U << FC_CAVEAT_ISSUER_EXPIRED;
+    if (has_passed(attestation->issuer_silent_ms, now_ms))
+        caveats |= 1U << FC_CAVEAT_ISSUER_SILENT;
+    return caveats;
+}
+
+void fc_attestation_next_change(const struct fc_attestation *attestation, uint64_t now_ms,
+                                uint64_t *next_change_ms)
+{
+    const uint64_t times[] = {fc_attestation_start_ms(attestation), attestation->until_ms,
+                              attestation->mirror.until_ms, attestation->issuer_expires_ms,
+                              attestation->issuer_silent_ms};
+    for (size_t i = 0; i < sizeof times / sizeof times[0]; i++)
+        if (times[i] > now_ms && times[i] < *next_change_ms)
+            *next_change_ms = times[i];
+}
+
+static bool is_withdrawal(enum fc_attestation_problem problem)
+{
+    return problem == FC_PROBLEM_WITHDRAWN || problem == FC_PROBLEM_ABSENT ||
+           problem == FC_PROBLEM_REVOKED || problem == FC_PROBLEM_SUSPENDED;
+}
+
+const struct fc_attestation *fc_attestations_find_withdrawal(struct fc_attestations attestations,
+                                                             const struct fc_code *claimed,
+                                                             uint64_t now_ms)
+{
+    const struct fc_attestation *found = NULL;
+    bool is_provider_certified = false;
+    for (uint32_t i = 0; claimed && i < attestations.count; i++) {
+        const struct fc_attestation *item = &attestations.items[i];
+        const bool is_about_provider = item->kind == FC_ATTESTATION_PROVIDER;
+        if (!item->scheme)
+            continue;
+        const bool confirms = fc_scheme_satisfies(item->scheme, claimed);
+        if (confirms && fc_attestation_state(item, now_ms) == FC_ATTESTATION_CURRENT) {
+            if (!is_about_provider)
+                return NULL;
+            is_provider_certified = true;
+        }
+        /* A row about the provider says nothing of this offer if it names a service. */
+        if (is_withdrawal(item->problem) &&
+            (confirms || fc_scheme_satisfies(claimed, item->scheme)) &&
+            (!is_about_provider || (!found && !item->service)))
+            found = item;
+    }
+    return found && found->kind == FC_ATTESTATION_PROVIDER && is_provider_certified ? NULL : found;
 }
 
 const char *fc_attestation_state_name(enum fc_attestation_state state)
@@ -53,37 +136,61 @@ static void pack_text(struct fc_buf *out, const char *text)
     fc_pack_bin(out, fc_span_str(text ? text : ""));
 }
 
-/* Commands of release 0.5 refuse further fields, but read the key only up to a zero. So the caveats
- * follow one. */
-static void pack_key(struct fc_buf *out, const struct fc_attestation *attestation)
+/* The nearest problem that commands of release 0.5 know. */
+static enum fc_attestation_problem released_problem(enum fc_attestation_problem problem)
 {
-    char key[FC_KEY_BYTES_MAX + 2];
-    size_t len = strnlen(attestation->key ? attestation->key : "", FC_KEY_BYTES_MAX);
-    memcpy(key, len > 0 ? attestation->key : "", len);
-    if (attestation->caveats != 0) {
-        key[len++] = '\0';
-        key[len++] = (char)attestation->caveats;
+    if (problem <= FC_PROBLEM_ISSUER_UNKNOWN)
+        return problem;
+    if (problem == FC_PROBLEM_ABSENT)
+        return FC_PROBLEM_WITHDRAWN;
+    return problem == FC_PROBLEM_NOT_UNDERSTOOD ? FC_PROBLEM_NO_DIGEST : FC_PROBLEM_LIST_MISSING;
+}
+
+/* Those commands refuse further fields, but read the key only up to a zero. So the newer fields
+ * follow one. */
+static void pack_key_and_extension(struct fc_buf *out, const struct fc_attestation *attestation)
+{
+    struct fc_buf field = {0};
+    if (attestation->caveats == 0 && attestation->problem <= FC_PROBLEM_ISSUER_UNKNOWN &&
+        !attestation->mirror.url && attestation->issuer_expires_ms == 0 &&
+        attestation->issuer_silent_ms == 0) {
+        pack_text(out, attestation->key);
+        return;
     }
-    fc_pack_bin(out, fc_span(key, len));
+    fc_buf_append(&field, attestation->key, strlen(attestation->key) + 1);
+    fc_pack_array(&field, EXTENSION_FIELDS);
+    fc_pack_uint(&field, attestation->caveats);
+    fc_pack_uint(&field, attestation->problem);
+    fc_pack_uint(&field, attestation->from_ms);
+    fc_pack_uint(&field, attestation->until_ms);
+    fc_pack_uint(&field, attestation->issuer_expires_ms);
+    fc_pack_uint(&field, attestation->issuer_silent_ms);
+    pack_text(&field, attestation->mirror.url);
+    pack_text(&field, attestation->mirror.keeper);
+    fc_pack_uint(&field, attestation->mirror.checked_ms);
+    fc_pack_uint(&field, attestation->mirror.until_ms);
+    fc_pack_bin(out, fc_buf_span(&field));
+    out->failed |= field.failed;
+    fc_buf_finish(&field);
 }
 
 void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf *out)
 {
     fc_pack_array(out, PACKED_FIELDS);
     fc_pack_uint(out, attestation->kind);
-    fc_pack_uint(out, attestation->problem);
+    fc_pack_uint(out, released_problem(attestation->problem));
     pack_text(out, attestation->detail);
     pack_text(out, attestation->scheme ? attestation->scheme->code : NULL);
     pack_text(out, attestation->issuer);
     pack_text(out, attestation->issuer_name);
-    fc_pack_uint(out, attestation->from_ms);
-    fc_pack_uint(out, attestation->until_ms);
+    fc_pack_uint(out, fc_attestation_start_ms(attestation));
+    fc_pack_uint(out, fc_attestation_end_ms(attestation));
     fc_pack_uint(out, attestation->list_ms);
     pack_text(out, attestation->service);
     pack_text(out, attestation->scope);
     fc_pack_uint(out, attestation->edited);
     fc_pack_bin(out, fc_span(attestation->participant.b, sizeof attestation->participant.b));
-    pack_key(out, attestation);
+    pack_key_and_extension(out, attestation);
 }
 
 static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
@@ -95,9 +202,42 @@ static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
     return copy;
 }
 
+static enum fc_err unpack_extension(struct fc_span bytes, struct fc_arena *arena,
+                                    struct fc_attestation *out)
+{
+    struct fc_unpack in;
+    fc_unpack_init(&in, bytes);
+    fc_unpack_array(&in, EXTENSION_FIELDS, EXTENSION_FIELDS);
+    out->caveats = (uint8_t)fc_unpack_uint(&in, UINT8_MAX);
+    out->problem = (enum fc_attestation_problem)fc_unpack_uint(&in, FC_ATTESTATION_PROBLEMS - 1);
+    out->from_ms = fc_unpack_uint(&in, UINT64_MAX);
+    out->until_ms = fc_unpack_uint(&in, UINT64_MAX);
+    out->issuer_expires_ms = fc_unpack_uint(&in, UINT64_MAX);
+    out->issuer_silent_ms = fc_unpack_uint(&in, UINT64_MAX);
+    out->mirror.url = unpack_text(&in, arena);
+    out->mirror.keeper = unpack_text(&in, arena);
+    out->mirror.checked_ms = fc_unpack_uint(&in, UINT64_MAX);
+    out->mirror.until_ms = fc_unpack_uint(&in, UINT64_MAX);
+    return in.err;
+}
+
+static void unpack_key_and_extension(struct fc_unpack *in, struct fc_arena *arena,
+                                     struct fc_attestation *out)
+{
+    struct fc_span extension = fc_unpack_bin(in, FC_CONTENT_BYTES_MAX);
+    const struct fc_span key = fc_span_take(&extension, '\0');
+    out->key = key.len > 0 ? fc_arena_copy(arena, key) : NULL;
+    enum fc_err err = key.len > 0 && !out->key ? FC_E_NOMEM : FC_OK;
+    if (err == FC_OK && extension.len > 0)
+        err = unpack_extension(extension, arena, out);
+    if (err != FC_OK)
+        fc_unpack_fail(in, err);
+}
+
 static void unpack_attestation(struct fc_unpack *in, struct fc_arena *arena,
                                struct fc_attestation *out)
 {
+    *out = (struct fc_attestation){0};
     fc_unpack_array(in, PACKED_FIELDS, PACKED_FIELDS);
     out->kind = (enum fc_attestation_kind)fc_unpack_uint(in, FC_ATTESTATION_PROVIDER);
     out->problem = (enum fc_attestation_problem)fc_unpack_uint(in, FC_ATTESTATION_PROBLEMS - 1);
@@ -112,10 +252,7 @@ static void unpack_attestation(struct fc_unpack *in, struct fc_arena *arena,
     out->scope = unpack_text(in, arena);
     out->edited = fc_unpack_uint(in, 1) == 1;
     fc_unpack_fixed(in, out->participant.b, sizeof out->participant.b);
-    struct fc_unpack ahead = *in;
-    const struct fc_span key = fc_unpack_bin(&ahead, FC_CONTENT_BYTES_MAX);
-    out->caveats = key.len > 2 && key.data[key.len - 2] == 0 ? key.data[key.len - 1] : 0;
-    out->key = unpack_text(in, arena);
+    unpack_key_and_extension(in, arena, out);
     if (!out->key || (!out->scheme && out->problem == FC_PROBLEM_NONE))
         fc_unpack_fail(in, FC_E_FORMAT);
 }

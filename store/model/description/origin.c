@@ -37,13 +37,15 @@ static void add_name(struct fc_origin_marks *marks, struct fc_span name)
     add_mark(marks, SEED_NAME, fc_span(folded, fc_fold(name, folded, sizeof folded)));
 }
 
-/* An IRI without a host, such as a did:key, stands for itself. */
+/* A DID without a host, such as a did:key, stands for itself. In an offer, so does any other, for a
+ * signer that has it on a wallet's host. */
 static void add_iri(struct fc_origin_marks *marks, struct fc_span iri, bool with_parent_domains)
 {
     uint8_t lower[DOMAIN_BYTES_MAX];
-    const struct fc_span host = fc_url_host(iri);
-    if (host.len == 0 && fc_span_begins(iri, fc_span_str("did:")))
-        add_mark(marks, SEED_IRI, iri);
+    const struct fc_span host = fc_host_without_www(fc_url_host(iri));
+    struct fc_span rest = iri;
+    if ((host.len == 0 || with_parent_domains) && fc_span_begins(iri, fc_span_str("did:")))
+        add_mark(marks, SEED_IRI, fc_span_take(&rest, '#'));
     if (host.len == 0 || host.len > sizeof lower)
         return;
     for (size_t i = 0; i < host.len; i++)
@@ -119,6 +121,11 @@ void fc_origin_marks_of_signer(struct fc_span name, struct fc_span url, struct f
     add_iri(out, url, false);
 }
 
+void fc_origin_marks_add_identity(struct fc_origin_marks *signer, struct fc_span value)
+{
+    add_mark(signer, fc_span_begins(value, fc_span_str("did:")) ? SEED_IRI : SEED_DOMAIN, value);
+}
+
 enum fc_offer_origin fc_offer_origin(const struct fc_origin_marks *offer,
                                      const struct fc_origin_marks *signer)
 {
@@ -137,10 +144,11 @@ bool fc_origin_is_listed_copy(const struct fc_origin_marks *offer,
 
 /* -- provenance -------------------------------------------------------------------------------- */
 
-void fc_provenance_pack(struct fc_buf *out, struct fc_span signer_name, struct fc_span signer_url,
-                        struct fc_span list_entry)
+void fc_provenance_pack(struct fc_buf *out, struct fc_span signer_name,
+                        const struct fc_origin_marks *signer, struct fc_span list_entry)
 {
-    const struct fc_span fields[] = {signer_name, signer_url, list_entry};
+    const struct fc_span marks = fc_span(signer->items, signer->count * sizeof signer->items[0]);
+    const struct fc_span fields[] = {signer_name, marks, list_entry};
     fc_pack_array(out, sizeof fields / sizeof fields[0]);
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
         fc_pack_bin(out, fields[i].len > 0 ? fields[i] : fc_span("", 0));
@@ -153,14 +161,16 @@ void fc_provenance_describe(struct fc_document *document, struct fc_span packed)
     fc_unpack_init(&in, packed);
     (void)fc_unpack_array(&in, 3, 3);
     const struct fc_span name = fc_unpack_bin(&in, packed.len),
-                         url = fc_unpack_bin(&in, packed.len),
+                         marks = fc_unpack_bin(&in, sizeof signer.items),
                          list_entry = fc_unpack_bin(&in, packed.len);
     struct fc_provenance *provenance =
         in.err == FC_OK ? fc_arena_alloc(&document->arena, sizeof *provenance) : NULL;
     if (!provenance)
         return;
     fc_origin_marks_of_offer(document, &offer);
-    fc_origin_marks_of_signer(name, url, &signer);
+    signer.count = (uint32_t)(marks.len / sizeof signer.items[0]);
+    if (marks.len > 0)
+        memcpy(signer.items, marks.data, marks.len);
     provenance->origin = fc_offer_origin(&offer, &signer);
     provenance->signer = name.len > 0 ? fc_arena_copy(&document->arena, name) : NULL;
     (void)fc_list_entry_read(list_entry, &provenance->list);

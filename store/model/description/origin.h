@@ -1,6 +1,6 @@
 /* Who speaks in an offer: its provider, or a member that has copied it. An offer is its signer's
- * own if every provider in it has the signer's name, or an IRI in the signer's domain. Registers
- * ask the same (store/derived/offers/attest_register.c).
+ * own if every provider in it has the signer's name, or an IRI in one of its domains or
+ * DIDs. Registers ask the same (store/derived/offers/attest_register.c).
  *
  * An offer is indexed without its signer's certificate, which may change. So both sides are reduced
  * to "marks", hashes of names and domains, and an offer is its signer's own if they share one. */
@@ -38,6 +38,9 @@ void fc_origin_marks_from_text(const char *text, struct fc_origin_marks *out);
 void fc_origin_marks_of_signer(struct fc_span name, struct fc_span url,
                                struct fc_origin_marks *out);
 
+/* Adds a domain or DID that the governors have recorded for the signer. */
+void fc_origin_marks_add_identity(struct fc_origin_marks *signer, struct fc_span value);
+
 enum fc_offer_origin fc_offer_origin(const struct fc_origin_marks *offer,
                                      const struct fc_origin_marks *signer);
 
@@ -46,8 +49,8 @@ bool fc_origin_is_listed_copy(const struct fc_origin_marks *offer,
 
 /* Appends what a description needs to say who speaks, for struct fc_document_extras. `list_entry`
  * is the content of the list entry that the offer names, or empty. */
-void fc_provenance_pack(struct fc_buf *out, struct fc_span signer_name, struct fc_span signer_url,
-                        struct fc_span list_entry);
+void fc_provenance_pack(struct fc_buf *out, struct fc_span signer_name,
+                        const struct fc_origin_marks *signer, struct fc_span list_entry);
 
 /* Sets `document->about.provenance` from that. */
 void fc_provenance_describe(struct fc_document *document, struct fc_span packed);

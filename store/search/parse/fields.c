@@ -145,7 +145,7 @@ static bool facet_value(enum fc_facet facet, struct fc_span value, struct fc_spa
         *known = name ? fc_span_str(name) : value;
         return name != NULL;
     }
-    if (facet == FC_FACET_ATTESTED || facet == FC_FACET_PROVIDER_ATTESTED)
+    if (fc_facet_is_attested(facet))
         return fc_scheme_find_exact(value) != NULL;
     if (facet == FC_FACET_CERTIFIED)
         return fc_scheme_find_exact(value) || !fc_code_find(FC_CODES_SCHEME, value);

@@ -29,6 +29,14 @@ static inline struct fc_search_run *fc_run_public(const struct fc_search_run *ru
     return run->joint->parts[0];
 }
 
+/* Computes the marks by which a member's own offers are known (origin.h). */
+static inline void fc_run_signer_marks(const struct fc_search_run *run,
+                                       const struct fc_certificate *signer,
+                                       struct fc_origin_marks *out)
+{
+    fc_identities_signer_marks(&fc_run_public(run)->memory->identities, signer, out);
+}
+
 /* The joint number of a part's document. */
 static inline uint32_t fc_part_joint_doc(const struct fc_search_run *part, uint32_t doc)
 {

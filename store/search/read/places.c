@@ -646,7 +646,7 @@ static enum fc_err remove_listed_copies(const struct feeds *feeds,
         fc_docs_and(copies, feeds->listed);
     }
     if (err == FC_OK && fc_docs_count(copies) > 0) {
-        fc_origin_marks_of_signer(signer->name, signer->url, &marks);
+        fc_run_signer_marks(feeds->run, signer, &marks);
         for (uint32_t i = 0; i < marks.count && err == FC_OK; i++)
             err = add_marked(feeds->run, marks.items[i], own);
         fc_docs_minus(copies, own);

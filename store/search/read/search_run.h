@@ -37,6 +37,7 @@ struct fc_query_memory {
     struct fc_spoken *spoken;
     struct fc_copies *copies;
     uint64_t truncated, truncated_number; /* as in the result, and the commit it was counted in */
+    struct fc_identities identities; /* only in the public replica's */
     struct fc_offers_state offers;
     uint64_t offers_number; /* the commit that they are of */
 };

@@ -1,8 +1,9 @@
-/* The facets `attested` and `provider-attested`, whose values are certification schemes. Whether an
- * attestation holds depends on the time of the search, so they are not index terms, but are
- * computed from stored periods of validity (store/derived/offers/periods.h). The result's
- * `next_change_ms` records when the next of those periods starts or ends. */
+/* The facets `attested`, `attested-strict` and `provider-attested`, whose values are certification
+ * schemes. Whether an attestation holds depends on the time of the search, so they are not index
+ * terms, but are computed from stored periods of validity (store/derived/offers/periods.h). The
+ * result's `next_change_ms` records when the next of those periods starts or ends. */
 #include "store/derived/offers/periods.h"
+#include "store/derived/offers/standing.h"
 #include "store/model/codes/schemes.h"
 #include "store/search/run/priv.h"
 
@@ -26,12 +27,14 @@ static enum fc_err read_state(struct fc_search_run *part, struct fc_offers_state
 }
 
 /* Records in the result whether the query filters by attestation, how many offers are still
- * unchecked, and whether there are trusted issuers. */
+ * unchecked, and whether there are trusted issuers. Also loads the members' identities. */
 enum fc_err fc_run_offers_open(struct fc_search_run *run)
 {
     struct fc_query_result *result = run->result;
-    enum fc_err err = FC_OK;
+    struct fc_search_run *public = fc_run_public(run);
+    enum fc_err err = fc_identities_refresh(public->replica, &public->memory->identities);
     result->by_attestation = fc_query_has_field(run->query, FC_QUERY_ATTESTED) ||
+                             fc_query_has_field(run->query, FC_QUERY_ATTESTED_STRICT) ||
                              fc_query_has_field(run->query, FC_QUERY_PROVIDER_ATTESTED);
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
         struct fc_offers_state state;
@@ -42,12 +45,21 @@ enum fc_err fc_run_offers_open(struct fc_search_run *run)
     return err;
 }
 
-static struct fc_periods_query make_periods_query(struct fc_search_run *run, enum fc_facet facet)
+/* The query borrows `doubtful`, which the caller finishes. */
+static enum fc_err make_periods_query(struct fc_search_run *run, enum fc_facet facet,
+                                      struct fc_buf *doubtful, struct fc_periods_query *out)
 {
-    return (struct fc_periods_query){.txn = run->txn,
+    enum fc_err err = FC_OK;
+    *out = (struct fc_periods_query){.txn = run->txn,
                                      .of_provider = facet == FC_FACET_PROVIDER_ATTESTED,
+                                     .is_strict = facet == FC_FACET_ATTESTED_STRICT,
                                      .now_ms = run->query->now_ms,
                                      .next_change_ms = &run->result->next_change_ms};
+    if (out->is_strict)
+        err = fc_standing_list_doubtful(fc_run_public(run)->replica, out->now_ms,
+                                        out->next_change_ms, doubtful);
+    out->doubtful = fc_buf_span(doubtful);
+    return err;
 }
 
 /* Adds to `docs` the documents that are attested now for the scheme that `text` names. An unknown
@@ -55,11 +67,16 @@ static struct fc_periods_query make_periods_query(struct fc_search_run *run, enu
 enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
                             struct fc_docs *docs)
 {
-    const struct fc_periods_query query = make_periods_query(run, facet);
     const struct fc_code *scheme = fc_scheme_find_exact(text);
+    struct fc_periods_query query;
+    struct fc_buf doubtful = {0};
     if (!scheme)
         return FC_OK;
-    return fc_periods_find_attested(&query, scheme, docs);
+    enum fc_err err = make_periods_query(run, facet, &doubtful, &query);
+    if (err == FC_OK)
+        err = fc_periods_find_attested(&query, scheme, docs);
+    fc_buf_finish(&doubtful);
+    return err;
 }
 
 struct counter {
@@ -106,18 +123,17 @@ static enum fc_err count_scheme(void *ctx, const struct fc_code *scheme, const s
 enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet,
                                   struct fc_tally *tally)
 {
-    const struct fc_periods_query query = make_periods_query(run, facet);
-    return fc_periods_each(&query, count_scheme, &(struct counter){run, facet, tally});
-}
-
-static void update_next_change(struct fc_search_run *run, uint64_t at_ms)
-{
-    if (at_ms > run->query->now_ms && at_ms < run->result->next_change_ms)
-        run->result->next_change_ms = at_ms;
+    struct fc_periods_query query;
+    struct fc_buf doubtful = {0};
+    enum fc_err err = make_periods_query(run, facet, &doubtful, &query);
+    if (err == FC_OK)
+        err = fc_periods_each(&query, count_scheme, &(struct counter){run, facet, tally});
+    fc_buf_finish(&doubtful);
+    return err;
 }
 
 /* Copies a hit's attestations into the result's memory (fc_run_keep), and notes when the next one
- * starts or ends. An error is stored in `run->err`. */
+ * changes. An error is stored in `run->err`. */
 void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
                               struct fc_query_hit *hit)
 {
@@ -127,10 +143,8 @@ void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
         return;
     hit->attestations = fc_run_keep(run, packed);
     const enum fc_err err = fc_attestations_unpack(packed, &arena, &all);
-    for (uint32_t i = 0; i < all.count; i++) {
-        update_next_change(run, all.items[i].from_ms);
-        update_next_change(run, all.items[i].until_ms);
-    }
+    for (uint32_t i = 0; i < all.count; i++)
+        fc_attestation_next_change(&all.items[i], run->query->now_ms, &run->result->next_change_ms);
     if (run->err == FC_OK)
         run->err = err;
     fc_arena_finish(&arena);

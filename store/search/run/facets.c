@@ -722,10 +722,9 @@ static enum fc_err count_wanted(struct fc_search_run *run, uint32_t wanted)
     enum fc_err err = run->counting ? count_facets(run) : FC_OK;
     if (err == FC_OK && wanted & 1u << FC_FACET_CONFORMS)
         err = count_verdicts(run);
-    if (err == FC_OK && wanted & 1u << FC_FACET_ATTESTED)
-        err = count_attested(run, FC_FACET_ATTESTED);
-    if (err == FC_OK && wanted & 1u << FC_FACET_PROVIDER_ATTESTED)
-        err = count_attested(run, FC_FACET_PROVIDER_ATTESTED);
+    for (enum fc_facet facet = FC_FACET_ATTESTED; fc_facet_is_attested(facet); facet++)
+        if (err == FC_OK && wanted & 1u << facet)
+            err = count_attested(run, facet);
     return err == FC_OK && wanted & 1u << FC_FACET_RESTRICTED ? count_restricted(run) : err;
 }
 

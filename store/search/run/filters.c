@@ -250,7 +250,7 @@ enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
         return fc_run_price_class(run, value, docs);
     if (facet == FC_FACET_CERTIFIED)
         return add_certified(run, value, docs);
-    if (facet == FC_FACET_ATTESTED || facet == FC_FACET_PROVIDER_ATTESTED)
+    if (fc_facet_is_attested(facet))
         return fc_run_attested(run, facet, value, docs);
     return fc_run_named_value(run, facet, value, docs);
 }

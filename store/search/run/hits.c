@@ -339,8 +339,7 @@ static enum fc_err know_feed(struct fc_search_run *run, struct page *page, uint3
         fc_ledger_participant(run->replica->ledger, &page->of.participant, &page->who) == FC_OK;
     page->marks.count = 0;
     if (page->is_member)
-        fc_origin_marks_of_signer(page->who.certificate->certificate.name,
-                                  page->who.certificate->certificate.url, &page->marks);
+        fc_run_signer_marks(run, &page->who.certificate->certificate, &page->marks);
     page->generation = generation;
     page->part = err == FC_OK ? run : NULL;
     return err;

@@ -42,8 +42,7 @@ static enum fc_err add_own(struct fc_search_run *part, struct fc_docs *docs)
         struct fc_origin_marks marks;
         struct fc_docs *marked = fc_docs_create();
         fc_ledger_participant_at(ledger, i, &who);
-        fc_origin_marks_of_signer(who.certificate->certificate.name,
-                                  who.certificate->certificate.url, &marks);
+        fc_run_signer_marks(part, &who.certificate->certificate, &marks);
         err = marked ? FC_OK : FC_E_NOMEM;
         for (uint32_t k = 0; k < marks.count && err == FC_OK; k++)
             err = add_item(part, fc_origin_item(marks.items[k]), marked);

@@ -124,7 +124,7 @@ FC_MUST_USE enum fc_err fc_run_hits(struct fc_search_run *run, struct fc_ranked 
 /* Notes in the result what is pending, and whether there are issuers. */
 FC_MUST_USE enum fc_err fc_run_offers_open(struct fc_search_run *run);
 /* Adds the documents that are attested now for the scheme that `text` names, if it names one.
- * `facet` is ATTESTED or PROVIDER_ATTESTED. */
+ * `facet` is one for which fc_facet_is_attested holds. */
 FC_MUST_USE enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet,
                                         struct fc_span text, struct fc_docs *docs);
 /* Counts a part's share of what is found by those facets. For CERTIFIED, it adds the documents that

@@ -493,6 +493,7 @@ static void memory_destroy(void *kept)
     fc_cache_finish(&memory->spellings);
     fc_spoken_destroy(memory->spoken);
     fc_copies_destroy(memory->copies);
+    fc_identities_finish(&memory->identities);
     free(memory);
 }
 

@@ -115,7 +115,7 @@ INDIRECT = {f"POST {SOURCES}", f"DELETE {SOURCES}/{{name}}", f"POST {SOURCES}/{{
             f"{SHEET}/preview", "POST /v1/deltas", "POST /v1/records"}
 REVIEW = "POST /v1/account/review/participants/{participant}"
 # Governors' decisions. Whoever may write to the feed cannot make them.
-DECISIONS = {f"{REVIEW}/{it}" for it in ("freeze", "unfreeze", "remove",
+DECISIONS = {f"{REVIEW}/{it}" for it in ("freeze", "unfreeze", "remove", "identity",
                                          "entries/{entry}/takedown", "entries/{entry}/lift")}
 COLLEAGUES = "/v1/account/participants/{participant}/colleagues"
 ACCESS = {f"POST {COLLEAGUES}", f"POST {COLLEAGUES}/{{user}}/token",

@@ -42,7 +42,7 @@ LEGAL["two"]="Security Agency"
 found one two
 start two
 agency=$(fc one participants --json | jq -rs 'flatten | .[] | select(.name == "Security Agency") | .participant')
-says 0 "no trusted issuers, so nothing is attested" issuer list
+says 0 "no trusted issuers, so only mirrors can attest" issuer list
 lists one '.state == "none" and .issuers == []' >/dev/null
 
 # A key has the same fingerprint in every form.

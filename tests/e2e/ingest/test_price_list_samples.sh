@@ -26,7 +26,7 @@ check() { # MAPPING FILE FILTER
 }
 
 for mapping in $(fc hub source maps | cut -d' ' -f1); do
-    check "$mapping" "$e2e/price-lists/$mapping.json" ""
+    [ "$mapping" = fedramp ] || check "$mapping" "$e2e/price-lists/$mapping.json" ""
 done
 [ $count -ge 11 ] || fail "only $count mappings"
 

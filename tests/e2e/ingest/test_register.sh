@@ -136,6 +136,8 @@ equal "$(listed_hash a) $(listed_hash late)" "$first $(offer_hash late)"
 sed -i 's/2099-01-31/2098-01-31/; s/SecNumCloud 3.2/SecNumCloud/; s/Stockage/Objets/' list.csv
 run 0 register import list.csv
 said '0 new, 1 changed'
+equal "$(listed_hash a)" "$first"
+run 0 register accept "$o/a"
 equal "$(listed_hash a)" "$(offer_hash a)"
 
 # Bad rows fail alone. Absent rows are kept, and reported unless they have ended.

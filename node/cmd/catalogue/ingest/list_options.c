@@ -130,4 +130,11 @@ void fc_list_print_notes(const struct fc_cli *cli, const char *name,
         fc_cli_note(cli, "%s: skipped %" PRIu64 " %s: %s", name, skip->count,
                     skip->count == 1 ? "record" : "records", fc_sheet_printable(text));
     }
+    if (list->waiting_rows > 0)
+        fc_cli_note(cli,
+                    "%s: rows whose holder is no member, or is not recognised as one: %" PRIu64,
+                    name, list->waiting_rows);
+    if (list->ended_rows > 0)
+        fc_cli_note(cli, "%s: rows that end because the register no longer has them: %" PRIu64,
+                    name, list->ended_rows);
 }

@@ -76,6 +76,10 @@ enum fc_exit fc_saved_list_convert(struct fc_cli *cli, struct fc_saved_list *sav
         err = fc_error_set(&error, FC_E_ARG, "--service is only for a list with a mapping");
     if (err == FC_OK)
         err = fc_list_convert_saved(&saved->list, audience_stated, saved->documents, &error);
+    if (err == FC_OK && saved->list.is_register)
+        err = fc_error_set(&error, FC_E_ARG,
+                           "it is a register, not a price list. A mirror reads it with fedcat "
+                           "source add URL, and an issuer with fedcat register import");
     if (err != FC_OK)
         return fail(cli, saved->path, err, &error);
     if (saved->list.lacks_pages)

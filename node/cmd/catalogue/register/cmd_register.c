@@ -1,6 +1,6 @@
 /* `fedcat register`: publishes an issuer's list of certifications. Each row of this register says
  * that a participant (the holder) is certified under a scheme, such as ISO 27001. This file has the
- * options and the subcommand `withdraw`. */
+ * options and the subcommands `withdraw` and `accept`. */
 #include <inttypes.h>
 #include <limits.h>
 
@@ -9,19 +9,23 @@
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/register/internal.h"
 #include "node/control/cli/faults.h"
+#include "node/ingest/register/offer_edits.h"
 #include "store/model/codes/schemes.h"
+#include "store/util/config/quantity.h"
 
 /* The subcommands. The tables `verbs` and `forms` follow this order. */
-enum verb { IMPORT, WITHDRAW, LIST };
-static const char *const verbs[] = {"import", "withdraw", "list", NULL};
+enum verb { IMPORT, WITHDRAW, ACCEPT, LIST };
+static const char *const verbs[] = {"import", "withdraw", "accept", "list", NULL};
 
 struct input {
     struct fc_publisher_options key;
-    const char *verb_name, *scheme, *dates, *out, *group;
+    const char *verb_name, *scheme, *dates, *out, *group, *max_delete;
     char **arguments;
     int argument_count;
     enum verb verb;
-    bool dry_run, is_public;
+    bool dry_run, is_public, is_complete;
+    struct fc_list_options list;
+    struct fc_harvest limit;
     struct fc_register_sheet_options sheet;
 };
 
@@ -30,6 +34,14 @@ static const struct fc_option options[] = {
      FC_TEXT(scheme)},
     {"dry-run", 'n', NULL, "With import: show what would change, and publish nothing",
      FC_FLAG(dry_run)},
+    {"complete", 0, NULL,
+     "With import: the sheet is the whole register, so end the rows that it lacks",
+     FC_FLAG(is_complete)},
+    {"max-delete", 0, "N|N%",
+     "With --complete: how many absent rows may end (default: as for import)", FC_TEXT(max_delete)},
+    {"map", 0, "NAME|FILE",
+     "With import: read the file with this shipped mapping or jq file (default: detected)",
+     FC_TEXT(list.map)},
     {"dates", 0, "dmy|mdy", "With import: whether 01/02/2026 starts with the day or the month",
      FC_TEXT(dates)},
     {"encoding", 0, "NAME", "With import: the encoding of a CSV file (default: detected)",
@@ -47,6 +59,14 @@ static void check_sheet_options(struct argp_state *state, struct input *input)
     if (input->verb != IMPORT &&
         (input->scheme || input->dry_run || input->dates || input->sheet.encoding))
         argp_error(state, "--scheme, --dry-run, --dates and --encoding go with import");
+    if (input->verb != IMPORT && (input->is_complete || input->list.map))
+        argp_error(state, "--complete and --map go with import");
+    input->limit.limited = input->max_delete != NULL;
+    if (input->max_delete &&
+        (!input->is_complete || fc_number_share(input->max_delete, &input->limit.deletes_max,
+                                                &input->limit.percent) != FC_OK))
+        argp_error(state, "--max-delete goes with --complete, and must be a number of rows or a "
+                          "percentage such as 20%%");
     if (input->scheme)
         input->sheet.scheme = fc_code_find(FC_CODES_SCHEME, fc_span_str(input->scheme));
     if (input->scheme && !input->sheet.scheme)
@@ -68,7 +88,10 @@ static void check(struct argp_state *state)
     static const struct {
         int min, max;
         const char *usage;
-    } forms[] = {{1, 1, "import SHEET"}, {1, INT_MAX, "withdraw KEY..."}, {0, 0, "list"}};
+    } forms[] = {{1, 1, "import SHEET"},
+                 {1, INT_MAX, "withdraw KEY..."},
+                 {1, INT_MAX, "accept KEY..."},
+                 {0, 0, "list"}};
     struct input *input = state->input;
     enum fc_sheet_format format;
 
@@ -101,16 +124,17 @@ static void on_failure(void *ctx, const char *key, const char *text)
         fc_cli_warn(failure_log->cli, "%s: %s", key, text);
 }
 
-static enum fc_exit print_withdrawal(struct fc_cli *cli, const struct fc_withdrawal *withdrawal,
-                                     const struct fc_faults *faults)
+/* `outcome` is "withdrawn" or "accepted". */
+static enum fc_exit print_update(struct fc_cli *cli, const struct fc_row_update *update,
+                                 const char *outcome, const struct fc_faults *faults)
 {
-    const struct fc_publisher *publisher = withdrawal->publisher;
+    const struct fc_publisher *publisher = update->publisher;
     char text[FC_VERSION_TEXT_BYTES];
     const char *version = publisher->version ? fc_version_text(publisher->version, text) : NULL;
     if (!cli->json) {
-        printf("%s: %" PRIu64 " withdrawn, %" PRIu64 " unchanged, %" PRIu64 " failed%s%s\n",
-               publisher->name, withdrawal->withdrawn, withdrawal->unchanged,
-               withdrawal->missing + withdrawal->failed, version ? "; version " : "",
+        printf("%s: %" PRIu64 " %s, %" PRIu64 " unchanged, %" PRIu64 " failed%s%s\n",
+               publisher->name, update->changed, outcome, update->unchanged,
+               update->missing + update->failed, version ? "; version " : "",
                version ? version : "");
         return FC_EXIT_OK;
     }
@@ -119,51 +143,55 @@ static enum fc_exit print_withdrawal(struct fc_cli *cli, const struct fc_withdra
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &publisher->participant);
     fc_json_text(json, "version", version);
-    fc_json_uint(json, "withdrawn", withdrawal->withdrawn);
-    fc_json_uint(json, "unchanged", withdrawal->unchanged);
+    fc_json_uint(json, outcome, update->changed);
+    fc_json_uint(json, "unchanged", update->unchanged);
     fc_faults_json(json, faults, "entry");
     fc_json_end(json);
     return fc_cli_print_json(cli, json);
 }
 
-/* Publishes the rows with the given keys again, with the status "withdrawn". */
-static enum fc_exit withdraw(struct fc_cli *cli, struct fc_publisher *publisher,
-                             const struct input *input)
+/* Publishes the rows with the given keys again: as withdrawn, or with their offers as they are. */
+static enum fc_exit update_rows(struct fc_cli *cli, struct fc_publisher *publisher,
+                                const struct input *input)
 {
     struct failure_log failure_log = {.cli = cli};
-    struct fc_withdrawal withdrawal = {.publisher = publisher,
-                                       .keys = (const char *const *)input->arguments,
-                                       .key_count = (size_t)input->argument_count,
-                                       .ctx = &failure_log,
-                                       .fault = on_failure};
-    const enum fc_err err = fc_own_rows_withdraw(&withdrawal);
+    struct fc_row_update update = {.publisher = publisher,
+                                   .keys = (const char *const *)input->arguments,
+                                   .key_count = (size_t)input->argument_count,
+                                   .ctx = &failure_log,
+                                   .fault = on_failure};
+    const bool withdraws = input->verb == WITHDRAW;
+    const enum fc_err err = withdraws ? fc_own_rows_withdraw(&update) : fc_own_rows_accept(&update);
     enum fc_exit status;
     if (err == FC_OK)
-        status = print_withdrawal(cli, &withdrawal, &failure_log.faults);
+        status =
+            print_update(cli, &update, withdraws ? "withdrawn" : "accepted", &failure_log.faults);
     else
         status = fc_client_fail(cli, publisher->client, err, "stopped");
     fc_faults_finish(&failure_log.faults);
-    if (withdrawal.withdrawn > 0)
+    if (withdraws && update.changed > 0)
         fc_cli_note(cli, "change the status in your sheet too, or its next import undoes this");
 
-    if (status != FC_EXIT_OK || withdrawal.missing + withdrawal.failed == 0)
+    if (status != FC_EXIT_OK || update.missing + update.failed == 0)
         return status;
-    if (withdrawal.withdrawn + withdrawal.unchanged > 0)
+    if (update.changed + update.unchanged > 0)
         return FC_EXIT_PARTLY;
-    return withdrawal.failed > 0 ? FC_EXIT_REFUSED : FC_EXIT_MISSING;
+    return update.failed > 0 ? FC_EXIT_REFUSED : FC_EXIT_MISSING;
 }
 
 static enum fc_exit change_register(struct fc_cli *cli, struct fc_publisher *publisher,
                                     const struct input *input)
 {
-    const struct fc_register_import import = {
-        .publisher = publisher, .options = input->sheet, .dry_run = input->dry_run};
+    const struct fc_register_import import = {.publisher = publisher,
+                                              .options = input->sheet,
+                                              .dry_run = input->dry_run,
+                                              .limit = input->is_complete ? &input->limit : NULL};
     const enum fc_err err = fc_audience_choose(publisher, &(struct fc_audience){.is_public = true});
     if (err != FC_OK)
         return fc_client_fail(cli, publisher->client, err, "audience");
     if (input->verb == IMPORT)
-        return fc_register_run_import(cli, input->arguments[0], import);
-    return withdraw(cli, publisher, input);
+        return fc_register_run_import(cli, input->arguments[0], &input->list, import);
+    return update_rows(cli, publisher, input);
 }
 
 static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client, void *ctx)
@@ -188,13 +216,16 @@ static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client,
 
 const struct fc_command fc_command_register = {
     .name = "register",
-    .args = "import SHEET | withdraw KEY... | list",
+    .args = "import SHEET | withdraw KEY... | accept KEY... | list",
     .summary = "Publish a register of the certificates that others hold",
     .help = "A SHEET is a CSV, XLSX or ODS file with the columns holder, scheme and status, and "
-            "optionally service, offers, valid from, valid until, scope, number and url. A holder "
-            "is a participant's name, id, id prefix, URL or DID. Each row becomes a public entry, "
-            "which counts once the governors name you as an issuer of its scheme. A row that is "
-            "absent from a later sheet is kept until you withdraw it.",
+            "optionally service, offers, valid from, valid until, scope, number, url, company "
+            "number and website. A holder is a participant's name, id, id prefix, URL or DID; with "
+            "a company number or a website, it need not have joined yet. Each row becomes a public "
+            "entry, which counts once the governors name you as an issuer of its scheme. Without "
+            "--complete, a row that is absent from a later sheet is kept until you withdraw it. "
+            "list flags the offers that were edited since, and accept takes the keys of rows or "
+            "offers and records them as they are now.",
     .example = "fedcat register import qualified.xlsx --scheme secnumcloud",
     .options = options,
     .check = check,

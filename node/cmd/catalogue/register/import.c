@@ -4,6 +4,9 @@
 #include "node/cmd/catalogue/register/internal.h"
 #include "node/control/cli/faults.h"
 #include "node/control/cli/rules_client.h"
+#include "node/formats/lists/mapped_list.h"
+#include "node/formats/lists/mappings.h"
+#include "node/formats/lists/response.h"
 #include "node/governance/governance.h"
 #include "node/os/clock.h"
 #include "store/core/ledger/rules.h"
@@ -12,13 +15,15 @@
 static const char *const change_names[FC_REGISTER_CHANGES] = {[FC_REGISTER_FAILED] = "failed",
                                                               [FC_REGISTER_NEW] = "new",
                                                               [FC_REGISTER_CHANGED] = "changed",
-                                                              [FC_REGISTER_UNCHANGED] =
-                                                                  "unchanged"};
+                                                              [FC_REGISTER_UNCHANGED] = "unchanged",
+                                                              [FC_REGISTER_SKIPPED] = "skipped"};
 
 struct output {
     struct fc_cli *cli;
     const char *path;
     const struct fc_register_import *import;
+    const struct fc_price_list *list; /* if a mapping has made the sheet; otherwise NULL */
+    struct fc_register_result result;
     /* The number of rows with each outcome, and the numbers of errors and warnings. */
     uint64_t changes[FC_REGISTER_CHANGES], errors, warnings;
     struct fc_faults faults; /* for JSON */
@@ -34,7 +39,10 @@ static void on_problem(void *ctx, const struct fc_sheet_problem *problem)
     struct output *output = ctx;
     const bool is_warning = problem->warning && !problem->note;
     char place[FC_SHEET_PLACE_BYTES];
-    fc_sheet_format_location(problem, place);
+    if (output->list)
+        fc_register_format_record(problem, place);
+    else
+        fc_sheet_format_location(problem, place);
     if (!problem->warning)
         output->errors++;
     if (is_warning)
@@ -75,6 +83,8 @@ static void on_absent(void *ctx, const struct fc_own_row *own)
 {
     const struct output *output = ctx;
     fc_json_text(output->absent, NULL, own->row.key);
+    if (!output->cli->json && output->import->limit && output->import->dry_run)
+        fc_register_print_row("absent", &own->row);
 }
 
 static struct fc_json *begin_list(const struct fc_cli *cli)
@@ -104,9 +114,16 @@ static enum fc_exit print_json(const struct output *output, const char *version)
     fc_json_text(json, "version", version);
     fc_json_bool(json, "dry_run", output->import->dry_run);
     /* FC_REGISTER_FAILED is skipped, because fc_faults_json writes "failed" as a list. */
-    for (int change = FC_REGISTER_NEW; change < FC_REGISTER_CHANGES; change++)
+    for (int change = FC_REGISTER_NEW; change <= FC_REGISTER_UNCHANGED; change++)
         fc_json_uint(json, change_names[change], output->changes[change]);
     fc_faults_json(json, &output->faults, "entry");
+    fc_json_uint(json, "waiting", output->result.waiting);
+    fc_json_uint(json, "ended", output->result.ended);
+    if (output->list) {
+        fc_json_object(json, "mapping");
+        fc_price_list_json(json, output->list);
+        fc_json_end(json);
+    }
     fc_json_uint(json, "errors", output->errors);
     fc_json_uint(json, "warnings", output->warnings);
     embed_list(json, "rows", output->rows);
@@ -114,6 +131,27 @@ static enum fc_exit print_json(const struct output *output, const char *version)
     embed_list(json, "problems", output->problems);
     fc_json_end(json);
     return fc_cli_print_json(output->cli, json);
+}
+
+/* Returns false if a complete list has absent rows that could not be ended. */
+static bool report_absent_and_waiting(const struct output *output)
+{
+    const struct fc_register_result *result = &output->result;
+    const bool has_kept = output->import->limit && result->kept > 0;
+    if (result->too_many)
+        fc_cli_warn(output->cli,
+                    "%" PRIu64 " rows are absent, too many to end. If that is right, add "
+                    "--max-delete %" PRIu64,
+                    result->kept, result->kept);
+    else if (has_kept)
+        fc_cli_warn(output->cli,
+                    "absent rows that still count, because the list has errors or gaps: %" PRIu64,
+                    result->kept);
+    if (!output->cli->json)
+        fc_list_print_notes(
+            output->cli, output->path,
+            &(struct fc_price_list){.waiting_rows = result->waiting, .ended_rows = result->ended});
+    return !has_kept;
 }
 
 static enum fc_exit print_summary(const struct output *output)
@@ -132,30 +170,52 @@ static enum fc_exit print_summary(const struct output *output)
     else if (print_json(output, version) != FC_EXIT_OK)
         return output->cli->status;
 
+    const bool is_settled = report_absent_and_waiting(output);
     if (output->errors == 0)
-        return FC_EXIT_OK;
+        return is_settled ? FC_EXIT_OK : FC_EXIT_PARTLY;
     const uint64_t succeeded =
         changes[FC_REGISTER_NEW] + changes[FC_REGISTER_CHANGED] + changes[FC_REGISTER_UNCHANGED];
     return succeeded > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
 }
 
+static void report_failed_records(struct output *output)
+{
+    const struct fc_price_list *list = output->list;
+    output->errors += list->failed;
+    output->changes[FC_REGISTER_FAILED] += list->failed;
+    for (size_t i = 0; i < list->failures.count; i++) {
+        const struct fc_list_note *failure = &list->failures.items[i];
+        if (output->cli->json)
+            fc_faults_keep(&output->faults, output->cli, failure->place, failure->text);
+        else
+            fc_cli_warn(output->cli, "%s: %s: %s", output->path, failure->place,
+                        fc_sheet_printable(failure->text));
+    }
+    if (!output->cli->json)
+        fc_list_print_notes(output->cli, output->path, list);
+}
+
 static enum fc_exit import_and_report(struct fc_cli *cli, const char *path,
+                                      const struct fc_price_list *list,
                                       struct fc_register_import *import)
 {
     struct output output = {.cli = cli,
                             .path = path,
                             .import = import,
+                            .list = list,
                             .problems = begin_list(cli),
                             .rows = begin_list(cli),
                             .absent = begin_list(cli)};
     enum fc_exit status = FC_EXIT_USAGE;
-    bool unreadable;
+    if (list)
+        report_failed_records(&output);
 
     import->options.ctx = &output;
     import->options.problem = on_problem;
     import->line = on_line;
     import->absent = on_absent;
-    const enum fc_err err = fc_register_import(import, &unreadable);
+    const enum fc_err err = fc_register_import(import, &output.result);
+    const bool unreadable = output.result.is_unreadable;
     /* If the whole file is `unreadable`, on_problem has already been given the reason. Text output
      * has printed it, but JSON output must still be written. */
     if (err == FC_OK || (unreadable && cli->json))
@@ -205,24 +265,64 @@ static enum fc_exit read_issuers(struct fc_cli *cli, struct fc_client *client,
     return FC_EXIT_OK;
 }
 
+/* Turns the file into a sheet if --map names a mapping, or a shipped one recognises it. Otherwise
+ * leaves `list` as it is. */
+static enum fc_exit apply_mapping(struct fc_cli *cli, const char *path, struct fc_span bytes,
+                                  struct fc_price_list *list)
+{
+    const struct fc_mapping *shipped = NULL;
+    struct fc_error error = {0};
+    struct fc_buf json = {0};
+    enum fc_err err =
+        list->settings.mapping ? FC_OK : fc_mapping_recognise(bytes, &shipped, &error);
+    if (shipped)
+        list->settings.mapping = shipped->name;
+    if (!list->settings.mapping)
+        return FC_EXIT_OK;
+    if (err == FC_OK)
+        err = fc_response_normalise(bytes, true, &json, &error);
+    if (err == FC_OK)
+        err = fc_price_list_add(list, "", fc_buf_span(&json), &error);
+    fc_buf_finish(&json);
+    if (err == FC_OK)
+        err = fc_mapped_list_read(list, true, NULL, &error);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    if (!error.text[0])
+        return fc_cli_fail(cli, err, "%s", path);
+    fc_cli_warn(cli, "%s: %s", path, fc_sheet_printable(error.text));
+    return err == FC_E_MISSING ? FC_EXIT_FAILED : FC_EXIT_USAGE;
+}
+
 enum fc_exit fc_register_run_import(struct fc_cli *cli, const char *path,
+                                    const struct fc_list_options *list_options,
                                     struct fc_register_import import)
 {
     struct fc_issuers issuers = {0};
+    struct fc_list_mapping_file mapping = {0};
+    struct fc_price_list list = {0};
     struct fc_buf file = {0};
     const enum fc_err err = fc_file_read(path, FC_WORKBOOK_BYTES_MAX, &file);
-    enum fc_exit status;
-    if (err == FC_OK)
+    enum fc_exit status = err == FC_OK
+                              ? fc_list_options_apply(cli, list_options, &mapping, &list.settings)
+                              : fc_cli_fail(cli, err, "%s", path);
+    if (status == FC_EXIT_OK)
+        status = apply_mapping(cli, path, fc_buf_span(&file), &list);
+    if (status == FC_EXIT_OK)
         status = read_issuers(cli, import.publisher->client, &issuers);
-    else
-        status = fc_cli_fail(cli, err, "%s", path);
 
     import.issuers = &issuers;
-    import.bytes = fc_buf_span(&file);
+    import.bytes = fc_buf_span(list.is_register ? &list.register_sheet : &file);
     import.now_ms = fc_clock_wall_ms();
+    import.has_gaps = !fc_price_list_is_complete(&list);
+    import.options.is_mapped = list.is_register;
+    if (list.is_register)
+        import.options.encoding = "utf-8";
     if (status == FC_EXIT_OK)
-        status = import_and_report(cli, path, &import);
+        status = import_and_report(cli, path, list.is_register ? &list : NULL, &import);
     fc_issuers_finish(&issuers);
+    fc_price_list_finish(&list);
+    fc_buf_finish(&mapping.program);
     fc_buf_finish(&file);
     return status;
 }

@@ -6,10 +6,13 @@
 #ifndef FC_NODE_CMD_CATALOGUE_REGISTER_INTERNAL_H
 #define FC_NODE_CMD_CATALOGUE_REGISTER_INTERNAL_H
 
+#include "node/cmd/catalogue/ingest/list_options.h"
 #include "node/ingest/register/register_import.h"
 
-/* Imports the sheet at `path`. The caller sets the publisher, options and `dry_run` of `import`. */
+/* Imports the sheet at `path`. The caller sets the publisher, options, `dry_run` and `limit` of
+ * `import`. */
 enum fc_exit fc_register_run_import(struct fc_cli *cli, const char *path,
+                                    const struct fc_list_options *list_options,
                                     struct fc_register_import import);
 
 /* Prints the participant's rows, or writes them to the sheet `out` if that is not NULL. */

@@ -4,6 +4,7 @@
 #include "node/cmd/catalogue/export/export_sheet.h"
 #include "node/cmd/catalogue/register/internal.h"
 #include "node/ingest/register/holders.h"
+#include "node/ingest/register/offer_edits.h"
 #include "node/os/clock.h"
 #include "store/util/os/file.h"
 
@@ -32,10 +33,20 @@ void fc_register_print_row(const char *label, const struct fc_register_row *row)
     (void)putchar('\n');
 }
 
-static void put_fields(struct fc_json *json, const struct fc_register_row *row)
+static void put_edited_offers(struct fc_json *json, const struct fc_own_row *own)
 {
+    fc_json_array(json, "edited_offers");
+    for (uint32_t i = 0; i < own->row.offer_count; i++)
+        if (fc_own_row_offer_was_edited(own, i))
+            fc_json_text(json, NULL, own->row.offers[i].key);
+    fc_json_end(json);
+}
+
+static void put_fields(struct fc_json *json, const struct fc_own_row *own)
+{
+    const struct fc_register_row *row = &own->row;
     fc_json_text(json, "scheme", row->scheme->code);
-    fc_json_hash(json, "holder", &row->holder);
+    fc_json_text(json, "holder", fc_hash_is_zero(&own->member) ? NULL : fc_hex_of(&own->member));
     fc_json_text(json, "holder_name", row->holder_name);
     fc_json_text(json, "service", row->service);
     fc_json_array(json, "offers");
@@ -47,6 +58,13 @@ static void put_fields(struct fc_json *json, const struct fc_register_row *row)
     fc_json_text(json, "scope", row->scope);
     fc_json_text(json, "number", row->number);
     fc_json_text(json, "url", row->url);
+    fc_json_array(json, "company_numbers");
+    for (uint32_t i = 0; i < row->company_numbers.count; i++)
+        fc_json_text(json, NULL, row->company_numbers.items[i]);
+    fc_json_end(json);
+    fc_json_text(json, "website", row->website);
+    fc_json_text(json, "list", row->list);
+    put_edited_offers(json, own);
 }
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct fc_hash *participant,
@@ -63,7 +81,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_hash *partici
         fc_json_text(json, "key", own->row.key);
         fc_json_text(json, "state", fc_own_row_state_name(fc_own_row_state(own, now_ms)));
         if (own->readable)
-            put_fields(json, &own->row);
+            put_fields(json, own);
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -74,10 +92,23 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_hash *partici
 static enum fc_exit print_text(const struct fc_cli *cli, const struct fc_own_rows *rows)
 {
     const uint64_t now_ms = fc_clock_wall_ms();
+    bool has_edits = false;
     for (size_t i = 0; i < rows->count; i++) {
         const struct fc_own_row *own = &rows->items[i];
-        fc_register_print_row(fc_own_row_state_name(fc_own_row_state(own, now_ms)), &own->row);
+        const enum fc_own_row_state state = fc_own_row_state(own, now_ms);
+        const bool is_waiting = state == FC_ROW_VALID && fc_hash_is_zero(&own->member);
+        fc_register_print_row(is_waiting ? "waiting" : fc_own_row_state_name(state), &own->row);
+        for (uint32_t k = 0; fc_own_row_can_attest(own, now_ms) && k < own->row.offer_count; k++) {
+            if (!fc_own_row_offer_was_edited(own, k))
+                continue;
+            print_field("              edited since it was listed: ", own->row.offers[k].key);
+            (void)putchar('\n');
+            has_edits = true;
+        }
     }
+    if (has_edits)
+        fc_cli_note(cli, "if a certificate still applies to its edited offer, run: fedcat register "
+                         "accept KEY");
     if (rows->count == 0)
         fc_cli_note(cli, "your register has no rows; add some with fedcat register import SHEET");
     return FC_EXIT_OK;
@@ -104,7 +135,9 @@ static enum fc_err write_rows(const struct fc_cli *cli, struct fc_client *client
         const struct fc_register_row *row = &rows->items[i].row;
         if (!rows->items[i].readable)
             fc_cli_warn(cli, "%s cannot be read, and is left out", row->key);
-        else if (has_unambiguous_name(&holders, row))
+        else if (row->list)
+            continue; /* a mirror's rows come from its source */
+        else if (fc_hash_is_zero(&row->holder) || has_unambiguous_name(&holders, row))
             err = fc_register_sheet_write_row(writer, row, row->holder_name);
         else
             err = fc_register_sheet_write_row(writer, row, fc_hex_of(&row->holder));
@@ -138,7 +171,9 @@ enum fc_exit fc_register_run_list(struct fc_cli *cli, struct fc_client *client,
 {
     struct fc_own_rows rows;
     enum fc_exit status;
-    const enum fc_err err = fc_own_rows_load(&rows, client, participant);
+    enum fc_err err = fc_own_rows_load(&rows, client, participant);
+    if (err == FC_OK && !out)
+        err = fc_own_rows_look_up_offers(&rows, client);
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err, "the register");
     else if (out)

@@ -63,7 +63,9 @@ static bool find_reason(struct fc_attestations all, const struct fc_attestation 
                !is_covered(all, attestation, attestation->until_ms);
     case FC_ATTESTATION_EXPIRED:
         *reason = FC_ALERT_EXPIRED;
-        return is_recent(attestation->until_ms, now_ms) && !is_covered(all, attestation, now_ms);
+        /* A mirror that has fallen behind is nothing that the holder could renew. */
+        return attestation->until_ms <= now_ms && is_recent(attestation->until_ms, now_ms) &&
+               !is_covered(all, attestation, now_ms);
     case FC_ATTESTATION_ENDED:
         *reason = FC_ALERT_REVOKED;
         if (attestation->problem == FC_PROBLEM_OFFER_CHANGED ||

@@ -117,12 +117,15 @@ static void refresh_if_labelled(const struct fc_service *service)
 
 enum fc_err fc_service_label_holders(const struct fc_service *service, struct fc_buf *out)
 {
-    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
-    size_t count = 0;
     bool needed;
     const enum fc_err err = fc_attested_scan_is_needed(service->replica, &needed);
-    if (err != FC_OK || !needed || !service->home)
-        return err;
+    return err == FC_OK && needed && service->home ? fc_service_local_members(service, out) : err;
+}
+
+enum fc_err fc_service_local_members(const struct fc_service *service, struct fc_buf *out)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    size_t count = 0;
     struct fc_key *keys = fc_service_feed_keys(service->home, &count);
     if (!keys)
         return FC_E_NOMEM;

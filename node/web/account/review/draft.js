@@ -1,5 +1,6 @@
 /* The page on which a governor proposes a decision: /account/review/ACTION/PARTICIPANT[/ENTRY]. An entry can be
- * taken down and blocked, or have its block lifted. A participant can be frozen, unfrozen or removed. */
+ * taken down and blocked, or have its block lifted. A participant can be frozen, unfrozen or removed, and have
+ * its identities recorded. */
 import { entryLink, entryPath, get, Problem } from "../../js/api.js";
 import { h } from "../../js/dom.js";
 import { number, t, time } from "../../js/i18n.js";
@@ -14,7 +15,7 @@ import { usableKeysOf, obstacleNotices, signingForm } from "./signing.js";
  * Maps the ACTION in the URL to the name that the action has in the list of pending decisions.
  * @type {Record<string, string>}
  */
-const actions = { takedown: "block", lift: "lift", freeze: "freeze", unfreeze: "unfreeze", remove: "remove" };
+const actions = { takedown: "block", lift: "lift", freeze: "freeze", unfreeze: "unfreeze", remove: "remove", identity: "identity" };
 
 /**
  * The choice of the last valid version, at which the feed is to be frozen.
@@ -25,6 +26,21 @@ function versionField(heads) {
     heads.map((it) => h("option", { value: it.version }, `${it.version} · ${time(it.signed)}`)),
   );
   return { control, element: field({ label: t("review.last_valid"), hint: t("review.last_valid_hint"), control }) };
+}
+
+/**
+ * The inputs for a member's identities, filled with those that are recorded.
+ * @param {Record<string, string[] | undefined>} recorded
+ */
+function identityFields(recorded = {}) {
+  const inputs = [["number", "vat:FR12345678901, lei:…, siren:…, uei:…"], ["domain", "example.eu"], ["did", "did:web:wallet.example:acme"]].map(([name, hint]) => {
+    const control = h("input", { name, value: recorded[`${name}s`]?.join(", ") ?? "", autocomplete: "off", spellcheck: "false" });
+    return { name, control, element: field({ label: t(`review.identity.${name}s`), hint, control }) };
+  });
+  return {
+    elements: inputs.map((it) => it.element),
+    query: () => Object.fromEntries(inputs.map(({ name, control }) => [name, control.value.replaceAll(";", ",").trim()])),
+  };
 }
 
 /**
@@ -49,6 +65,7 @@ export async function draftPage([verb, id = "", keyHash], pending, signal, done)
   const title = titleOf({ action, member });
   const back = ofEntry ? entryLink(id, keyHash) : `/participants/${id}`;
   const version = history && history.heads.length > 0 && versionField(history.heads);
+  const identity = action === "identity" && identityFields(member.identities);
   const keys = usableKeysOf(pending, pending.charter.governors);
 
   const facts = h("dl", { class: "facts" },
@@ -59,10 +76,11 @@ export async function draftPage([verb, id = "", keyHash], pending, signal, done)
 
   const isProposed = pending.review.items.some(
     (it) =>
-      actionOf(it) === action &&
       !it.complete &&
-      it.record.participant === id &&
-      (!meta || it.preview?.key === meta.key),
+      /* A proposal replaces the identities of all members, so there can be only one. */
+      (identity
+        ? it.preview?.section === "identities"
+        : actionOf(it) === action && it.record.participant === id && (!meta || it.preview?.key === meta.key)),
   );
   let form;
 
@@ -82,8 +100,9 @@ export async function draftPage([verb, id = "", keyHash], pending, signal, done)
         h("p", {}, t("review.quorum", { need: pending.charter.admit })),
         meta?.restricted_kind && notice("warn", h("p", {}, t("review.restricted"))),
         version && version.element,
+        identity && identity.elements,
       ],
-      query: () => (version ? { last_valid: version.control.value } : /** @type {Record<string, string>} */ ({})),
+      query: () => ({ ...(version ? { last_valid: version.control.value } : {}), ...(identity ? identity.query() : {}) }),
       cancel: h("a", { class: "button", href: back }, t("account.cancel")),
       done: (after) => done(title, after),
     });

@@ -596,7 +596,7 @@ static void nonsense_is_answered(void **state)
     assert_int_equal(fc_service_read(fc_buf_span(&response), &code, &text, &body), FC_OK);
     assert_int_equal(code, FC_E_FORMAT);
     assert_int_equal(fc_service_read(fc_span("\xc0", 1), &code, &text, &body), FC_E_FORMAT);
-    assert_null(fc_verb_name((enum fc_verb)99));
+    assert_null(fc_verb_name((enum fc_verb)250));
     fc_buf_finish(&response);
     fc_buf_finish(&request);
 }

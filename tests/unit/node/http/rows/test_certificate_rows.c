@@ -84,13 +84,14 @@ static void standings_are_told_apart(void **state)
         "certificates  Attested | Gaia-X Label Level 2 | Issuer: House · status list of 31 "
         "December 2025 | urn:l\n"
         "              Ended | HDS | Withdrawn from the register. | Issuer: House | urn:l\n"
-        "              Claimed | HDS\n"
+        "              Claimed | HDS | Withdrawn by House\n"
         "              Claimed | BSI C5\n"
         "              Claimed: Stated by the provider. The catalogue has not checked this.\n"
         "of provider   Attested for the provider | BSI C5 | Issuer: House | urn:l\n");
     assert_printed(&about, true,
                    "  Attested: Gaia-X Label Level 2 | Ended: HDS (Withdrawn from the register.) | "
-                   "Provider states: HDS, BSI C5 | Attested for the provider: BSI C5\n");
+                   "Provider states: HDS (Withdrawn by House) | "
+                   "Provider states: BSI C5 | Attested for the provider: BSI C5\n");
 }
 
 static void a_claim_is_hidden_only_if_all_of_it_is_attested(void **state)

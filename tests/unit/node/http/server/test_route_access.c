@@ -90,6 +90,7 @@ static const struct expectation {
     {"POST /v1/account/review/{hash}/sign", GOVERNORS},
     {"GET /v1/account/review/rules/{hash}", GOVERNORS},
     {"POST /v1/account/review/participants/{participant}/freeze", GOVERNORS},
+    {"POST /v1/account/review/participants/{participant}/identity", GOVERNORS},
     {"POST /v1/account/review/participants/{participant}/unfreeze", GOVERNORS},
     {"POST /v1/account/review/participants/{participant}/remove", GOVERNORS},
     {"POST /v1/account/review/participants/{participant}/entries/{key}/takedown", GOVERNORS},

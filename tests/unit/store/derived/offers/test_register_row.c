@@ -35,12 +35,14 @@ static enum fc_err write_and_read(const struct fc_register_row *row, struct fc_r
 {
     fc_buf_clear(&document);
     fc_register_row_write(row, &document);
-    return fc_register_row_read(fc_span_str(KEY), fc_buf_span(&document), &arena, out);
+    return fc_register_row_read(&(struct fc_entry){.key = fc_span_str(KEY)}, fc_buf_span(&document),
+                                &arena, out);
 }
 
 static enum fc_err read_text(const char *text, struct fc_register_row *out)
 {
-    return fc_register_row_read(fc_span_str(KEY), fc_span_str(text), &arena, out);
+    return fc_register_row_read(&(struct fc_entry){.key = fc_span_str(KEY)}, fc_span_str(text),
+                                &arena, out);
 }
 
 static void a_bare_row_has_a_fixed_form(void **state)
