@@ -6,7 +6,7 @@ import re
 import time
 
 import reading_keys
-from cloud import check_attested
+from cloud import MIRROR_SOURCE, check_attested
 from documents import LARGE_FILES
 from federation import MARKER, key_hash
 from interfaces import FEEDS, INTERFACES, LIST, SEARCH, Refused
@@ -105,7 +105,9 @@ def check_large_datasets(federation, node, providers):
 
 
 def listed_sources(node):
-    return {it["name"]: it for it in node.run("source", "list", "--json", quiet=True).objects()}
+    """Those that the model follows."""
+    return {it["name"]: it for it in node.run("source", "list", "--json", quiet=True).objects()
+            if it["name"] != MIRROR_SOURCE}
 
 
 def check_sources(node):

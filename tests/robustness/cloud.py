@@ -4,6 +4,7 @@ The model does not follow these entries. The expected answer is worked out from 
 lists, so it holds whatever takedowns, restores and crashes have done to them.
 """
 
+import collections
 import json
 import sys
 from pathlib import Path
@@ -16,7 +17,8 @@ import labels  # noqa: E402
 
 HOUSE = labels.Signer("did:web:house.example")
 LIST = "https://house.example/cloud/list"
-LEVEL, SCHEME = "gaia-x-l2", "secnumcloud"
+LEVEL, SCHEME, MIRRORED_SCHEME = "gaia-x-l2", "secnumcloud", "fedramp"
+MIRROR_SOURCE = "register"
 
 
 class Cloud(labels.Provider):
@@ -25,6 +27,7 @@ class Cloud(labels.Provider):
         self.participant, self.index = participant, index  # in the status list
         self.entries = [self.offer("offer"), *self.linked()]
         self.key, self.label_key = self.base + "offer", f"https://house.example/cloud/{index}"
+        self.company_number = f"siren:{index}"
         self.is_revoked = False  # every node has seen that
         self.may_be_revoked = False
 
@@ -71,9 +74,34 @@ def is_in_register(federation, node, cloud, issuers):
         and bool(held(node, cloud.participant, cloud.key))
 
 
+def mirrored_numbers(node, keeper):
+    """The company numbers of the keeper's active rows, if their list has been checked."""
+    listed = node.run("list", "--participant", keeper.id, "--prefix", "urn:fedcat:register:",
+                      "--json", quiet=True).objects()
+    rows = [json.loads(held(node, keeper, it["key"], True) or "{}") for it in listed]
+    return {it["about"]["companyNumbers"][0] for it in rows
+            if "isBasedOn" in it and it["certificationStatus"] == "CertificationActive"
+            and json.loads(held(node, keeper, it["isBasedOn"], True) or "{}").get("checked")}
+
+
+def is_in_mirror(federation, node, cloud, _):
+    keeper = federation.participants[federation.north.operator]
+    if not node.is_under_test() or not federation.program.knows("rules", "mirror") \
+            or keeper is cloud.participant or not rules_list(node, "mirror", "mirrors"):
+        return False
+    owners = collections.defaultdict(list)
+    for identity in rules_list(node, "identity", "identities"):
+        owners[identity["numbers"][0]].append(identity["participant"])
+    return bool(held(node, cloud.participant, cloud.key)) and any(
+        owners[it] == [cloud.participant.id] for it in mirrored_numbers(node, keeper))
+
+
+def rules_list(node, command, section):
+    return node.run("rules", command, "list", "--json", quiet=True).objects()[0][section]
+
+
 def issuers_at(node):
-    listed = node.run("rules", "issuer", "list", "--json", quiet=True).objects()[0]["issuers"]
-    return {it.get("id") or it["participant"] for it in listed}
+    return {it.get("id") or it["participant"] for it in rules_list(node, "issuer", "issuers")}
 
 
 def found(node, scheme):
@@ -87,7 +115,8 @@ def check_attested(federation, node):
     if not federation.clouds:
         return
     issuers = issuers_at(node)
-    for scheme, expects in ((LEVEL, has_label), (SCHEME, is_in_register)):
+    for scheme, expects in ((LEVEL, has_label), (SCHEME, is_in_register),
+                            (MIRRORED_SCHEME, is_in_mirror)):
         expected = {(it.participant.id, it.key): expects(federation, node, it, issuers)
                     for it in federation.clouds.values()}
         hits = found(node, scheme)

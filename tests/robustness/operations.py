@@ -12,6 +12,7 @@ import damage
 import governance
 import hand_made
 import maintenance
+import mirrors
 import old_backups
 import parts
 import readers
@@ -116,6 +117,9 @@ OPERATIONS = {
     "delete-status-list": (0.5, attestations.with_label(attestations.delete_status_list)),
     "register": (1, attestations.with_label(attestations.import_register)),
     "issuers": (2, attestations.change_issuers),
+    "mirror": (0.5, mirrors.change_mirror),
+    "identity": (1, attestations.with_label(mirrors.change_identity)),
+    "harvest-register": (1.5, attestations.with_label(mirrors.harvest_register)),
     "group": (7, readers.change_group),
     "replace-reading-key": (2, readers.replace_reading_key),
     "lend-reading-key": (3, readers.lend_reading_key),
