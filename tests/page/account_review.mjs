@@ -280,7 +280,7 @@ test("revocations, blocks and charters are shown in words, and a charter is comp
   await f.eventually(async () => (await call(third, "/v1/status")).charter_version === 2);
 });
 
-test("a governor freezes a participant at an earlier version, and then removes it", async () => {
+test("a governor records a participant's identities, freezes it at an earlier version, and then removes it", async () => {
   const [{ participant }] = (await call(first, `/v1/search?q=${encodeURIComponent("rozkład")}`)).hits, address = `/participants/${participant}`;
   const seen = () => call(third, `/v1${address}`), { heads } = await call(first, `/v1${address}/history`);
   async function decide(link, look) { /* the new charter needs one signature */
@@ -294,6 +294,16 @@ test("a governor freezes a participant at an earlier version, and then removes i
     await alice.locator(".review-outcome", { hasText: "The decision is complete" }).waitFor();
   }
   await f.eventually(async () => (await call(first, "/v1/status")).charter_version === 2);
+  await decide("Record identities", async () => {
+    await alice.getByLabel("Company numbers").fill("VAT PL 123; lei:abc");
+    await alice.getByLabel("Domains").fill("www.town.example");
+  });
+  assert.deepEqual(await f.eventually(async () => (await seen()).identities), { numbers: ["vat:PL123", "lei:ABC"], domains: ["town.example"], dids: [] });
+  await decide("Record identities", async () => {
+    assert.equal(await alice.getByLabel("Domains").inputValue(), "town.example");
+    for (const name of ["Company numbers", "Domains"]) await alice.getByLabel(name).fill("");
+  });
+  await f.eventually(async () => !(await seen()).identities);
   await decide("Freeze this participant", () => alice.locator("select[name=last_valid]").selectOption(heads[1].version));
   await f.eventually(async () => (await seen()).state.includes("frozen"));
   await f.eventually(async () => (await call(third, `/v1/search?q=${encodeURIComponent("rozkład")}`)).total === 0); /* published last */
