@@ -307,7 +307,7 @@ const asked = {
   signDecision: [[{ path: { hash: none }, body: "x" }, switches.review ? 401 : 404]],
   declineDecision: [[{ path: { hash: none }, body: "x" }, switches.review ? 401 : 404]],
   tryRules: [[{ path: { hash: none } }, switches.review ? 401 : 404]],
-  ...Object.fromEntries(["proposeFreeze", "proposeUnfreeze", "proposeRemoval", "proposeTakedown", "proposeLift"].map((name) => [name,
+  ...Object.fromEntries(["proposeFreeze", "proposeUnfreeze", "proposeRemoval", "proposeIdentities", "proposeTakedown", "proposeLift"].map((name) => [name,
     [[{ path: { participant: none, entry: none }, body: "x" }, switches.review ? 401 : 404]]])),
   ...Object.fromEntries(["colleagues", "addColleague", "replaceToken", "removeColleague"].map((name) => [name,
     [[{ path: { participant: none, user: none }, headers: auth }, switches.offers ? 403 : 404]]])),
