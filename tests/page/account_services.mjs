@@ -139,7 +139,7 @@ async function editSheetOffer(page) {
   const hit = await hitOf('"Sheet store"'), before = await statements(hit);
   await edit(page, hit);
   await page.locator(".editor details.section").first().waitFor();
-  assert.equal(await page.locator(".editor details.section:not([open])").count(), 0);
+  assert.deepEqual(await page.locator(".editor details.section:not([open]) > summary").allTextContents(), ["Size"]);
   assert.ok(await slot(page, "possiblePersonalDataTransfers").getByLabel("None").isChecked());
   await submit(page, "Nothing was changed.");
   await edit(page, hit);
