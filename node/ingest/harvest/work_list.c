@@ -54,7 +54,7 @@ static bool has_line(struct fc_span lines, struct fc_span wanted)
     return false;
 }
 
-/* A missing page or a failed record may explain an empty column, and is then what to mend. */
+/* A missing page or a failed record may explain an empty column, so that is reported first. */
 static enum fc_err refuse_empty_column(struct fc_harvest_work *work,
                                        const struct fc_price_list *list, struct fc_span heading)
 {
