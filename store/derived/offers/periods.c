@@ -137,27 +137,77 @@ static enum fc_err collect_page(struct collector *collector, struct fc_span key,
     return reader.rest.len > 0 ? FC_E_CORRUPT : err;
 }
 
+/* The documents of one table that are attested from the second `from` until before `until`. */
+struct attested {
+    struct fc_docs *docs;
+    uint64_t from, until;
+};
+
+static void finish_attested(void *attested)
+{
+    fc_docs_destroy(((struct attested *)attested)->docs);
+}
+
+const struct fc_cache_kind fc_periods_cache = {FC_PERIODS_CACHE_BYTES_MAX, 256, finish_attested};
+
+static enum fc_err read_attested(const struct fc_periods_query *query,
+                                 const struct fc_page_table *table, uint32_t now,
+                                 struct attested *out)
+{
+    struct collector collector = {
+        .query = query, .now = now, .seconds_to_change = UINT32_MAX, .docs = fc_docs_create()};
+    if (!collector.docs)
+        return FC_E_NOMEM;
+    struct fc_kv_scan scan = fc_kv_scan(query->txn, FC_TABLE_INDEX, fc_index_span(&table->prefix));
+    while (fc_kv_scan_next(&scan))
+        scan.err = collect_page(&collector, scan.key, scan.value);
+    const enum fc_err err = fc_kv_scan_end(&scan);
+    *out = (struct attested){collector.docs, now, (uint64_t)now + 1 + collector.seconds_to_change};
+    return err == FC_OK ? flush_chunk(&collector, 0) : err;
+}
+
+/* `*out` is borrowed from the cache. */
+static enum fc_err get_attested(const struct fc_periods_query *query,
+                                const struct fc_page_table *table, struct fc_span key,
+                                const struct attested **out)
+{
+    /* Without a clock, use the last possible second, which only periods without an end contain. */
+    const uint32_t now = query->now_ms > 0 ? seconds_of(query->now_ms) : UINT32_MAX - 1;
+    struct attested *cached = fc_cache_find(query->cache, key), read = {0};
+    *out = cached;
+    if (cached && cached->from <= now && now < cached->until)
+        return FC_OK;
+    const enum fc_err err = read_attested(query, table, now, &read);
+    cached = err == FC_OK ? fc_cache_add(query->cache, key, sizeof read, fc_docs_bytes(read.docs))
+                          : NULL;
+    if (!cached) {
+        finish_attested(&read);
+        return err == FC_OK ? FC_E_NOMEM : err;
+    }
+    *cached = read;
+    *out = cached;
+    return FC_OK;
+}
+
 static enum fc_err collect_attested(const struct fc_periods_query *query, bool counted,
                                     const struct fc_code *scheme, struct fc_docs *docs)
 {
     const struct fc_page_table table = table_of(query->of_provider, counted, scheme);
-    /* Without a clock, use the last possible second, which only periods without an end contain. */
-    struct collector collector = {.query = query,
-                                  .now = query->now_ms > 0 ? seconds_of(query->now_ms)
-                                                           : UINT32_MAX - 1,
-                                  .seconds_to_change = UINT32_MAX,
-                                  .docs = docs};
-    struct fc_kv_scan scan = fc_kv_scan(query->txn, FC_TABLE_INDEX, fc_index_span(&table.prefix));
-    while (fc_kv_scan_next(&scan))
-        scan.err = collect_page(&collector, scan.key, scan.value);
-    const enum fc_err err = fc_kv_scan_end(&scan);
-
-    const uint64_t next_ms = ((uint64_t)collector.now + 1 + collector.seconds_to_change) * 1000;
-    if (next_ms < *query->next_change_ms)
-        *query->next_change_ms = next_ms;
+    const struct attested *attested = NULL;
+    struct fc_buf key = {0};
+    fc_buf_append(&key, table.prefix.b, table.prefix.len);
+    fc_buf_append(&key, &query->is_strict, sizeof query->is_strict);
+    fc_buf_append(&key, query->doubtful.data, query->doubtful.len);
+    enum fc_err err = fc_buf_check(&key);
+    if (err == FC_OK)
+        err = get_attested(query, &table, fc_buf_span(&key), &attested);
+    fc_buf_finish(&key);
     if (err != FC_OK)
         return err;
-    return flush_chunk(&collector, 0);
+    if (attested->until * 1000 < *query->next_change_ms)
+        *query->next_change_ms = attested->until * 1000;
+    fc_docs_or(docs, attested->docs);
+    return FC_OK;
 }
 
 enum fc_err fc_periods_find_attested(const struct fc_periods_query *query,

@@ -9,6 +9,7 @@
 
 #include "store/derived/offers/pages.h"
 #include "store/model/description/attestation.h"
+#include "store/util/cache.h"
 
 /* Queues the periods of a document's attestations in `writer`. Attestations that failed a check are
  * skipped. If `remove` is set, it queues the deletion of those periods instead. */
@@ -18,9 +19,15 @@ void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
 /* The short form of an issuer's id, by which a period says whose register it is from. */
 uint32_t fc_periods_issuer_tag(const struct fc_hash *participant);
 
+/* Keeps the documents that are attested for each scheme, until one of their periods starts or ends.
+ */
+enum { FC_PERIODS_CACHE_BYTES_MAX = 4 * 1024 * 1024 };
+extern const struct fc_cache_kind fc_periods_cache;
+
 struct fc_periods_query {
-    struct fc_txn *txn; /* from fc_index_view */
-    bool of_provider;   /* selects attestations of the provider instead of the offer */
+    struct fc_txn *txn;     /* from fc_index_view */
+    struct fc_cache *cache; /* of that kind, and entered with the commit that `txn` reads */
+    bool of_provider;       /* selects attestations of the provider instead of the offer */
     /* `is_strict` leaves out attestations with a caveat. `doubtful` has the sorted tags of the
      * issuers that have one now (standing.h). */
     bool is_strict;

@@ -2,8 +2,9 @@
  * each "tier", or field, such as the name or the keywords. They are kept for later searches of the
  * same commit: queries share words, and copying a set costs less than reading it from the store.
  *
- * There is a cache for words, one for phrases, and one for concepts. A concept is a meaning in the
- * thesaurus. Its postings are expensive, because its words are looked up in 24 languages. */
+ * There is a cache for words, one of the same size for filters, one for phrases, and one for
+ * concepts. A concept is a meaning in the thesaurus. Its postings are expensive, because its words
+ * are looked up in 24 languages. */
 #ifndef FC_STORE_SEARCH_READ_POSTINGS_CACHE_H
 #define FC_STORE_SEARCH_READ_POSTINGS_CACHE_H
 

@@ -23,7 +23,7 @@ enum {
 
 /* Caches kept with the replica between searches; each pointer is NULL until first used. */
 struct fc_query_memory {
-    struct fc_cache words, concepts, spellings;
+    struct fc_cache words, concepts, spellings, filters, periods;
     struct fc_hit_cache *cache;
     struct fc_entry_cache *entries;
     struct fc_places *places;
@@ -150,6 +150,7 @@ struct fc_search_run {
     bool has_places;   /* memory->places is of this run */
     bool has_members;  /* the same for memory->members */
     bool has_concepts; /* and of memory->concepts */
+    bool has_periods;  /* and of memory->periods */
     bool has_spoken;   /* and of memory->spoken */
     struct fc_docs
         *nobodys;    /* documents that could name a provider but do not; NULL: not looked up yet */

@@ -50,7 +50,11 @@ static enum fc_err make_periods_query(struct fc_search_run *run, enum fc_facet f
                                       struct fc_buf *doubtful, struct fc_periods_query *out)
 {
     enum fc_err err = FC_OK;
+    if (!run->has_periods)
+        fc_cache_enter(&run->memory->periods, run->number);
+    run->has_periods = true;
     *out = (struct fc_periods_query){.txn = run->txn,
+                                     .cache = &run->memory->periods,
                                      .of_provider = facet == FC_FACET_PROVIDER_ATTESTED,
                                      .is_strict = facet == FC_FACET_ATTESTED_STRICT,
                                      .now_ms = run->query->now_ms,

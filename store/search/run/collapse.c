@@ -123,48 +123,79 @@ static uint32_t monthly_of(const struct grouper *grouper, uint32_t doc, uint32_t
     return values ? values->columns[FC_COLUMN_MONTHLY - FC_COLUMN_PRICE] : 0;
 }
 
-static enum fc_err read_generation(struct grouper *grouper, uint32_t doc, uint32_t *out)
+/* A match, with what it is grouped and ranked by. */
+struct member {
+    uint32_t doc, value, monthly;
+    struct fc_span row;    /* of facet columns; only if it has a value */
+    const uint8_t *facets; /* its codes in that row */
+};
+
+/* The codes of different matches lie far apart, so they are prefetched and read later. */
+static enum fc_err locate_facets(struct grouper *grouper, struct member *member)
 {
-    struct fc_span list;
-    if (grouper->facets.len == 0 || grouper->facets_page != doc / FC_FACET_COLUMNS_DOCS) {
-        const struct fc_index_key key = fc_facet_columns_key(doc);
+    const uint32_t page = member->doc / FC_FACET_COLUMNS_DOCS;
+    if (grouper->facets.len == 0 || grouper->facets_page != page) {
+        const struct fc_index_key key = fc_facet_columns_key(member->doc);
         const enum fc_err err = fc_run_get(grouper->part, &key, &grouper->facets);
         if (err != FC_OK || !fc_facet_columns_valid(grouper->facets))
             return err == FC_OK || err == FC_E_MISSING ? FC_E_CORRUPT : err;
-        grouper->facets_page = doc / FC_FACET_COLUMNS_DOCS;
+        grouper->facets_page = page;
     }
-    *out = fc_facet_columns_code(fc_facet_columns_doc(grouper->facets, doc), FC_FACET_PARTICIPANT);
-    if (*out < FC_FACET_COLUMNS_FAR)
-        return FC_OK;
-    if (fc_facet_columns_list(grouper->facets, *out, &list) != FC_OK || list.len == 0)
-        return FC_E_CORRUPT;
-    *out = fc_facet_columns_number(list, 0);
+    member->row = grouper->facets;
+    member->facets = fc_facet_columns_doc(member->row, member->doc);
+    __builtin_prefetch(member->facets + ((size_t)2 * FC_FACET_PARTICIPANT));
     return FC_OK;
 }
 
-static enum fc_err add_page(struct grouper *grouper, const struct fc_docs *docs, uint32_t page)
+static enum fc_err add_member(struct grouper *grouper, const struct member *member)
 {
-    uint8_t scratch[2][FC_COLUMN_PAGE_BYTES];
-    uint32_t list[FC_COLUMN_PAGE];
-    const uint32_t first = page * FC_COLUMN_PAGE;
-    const uint8_t *values, *costs = NULL;
-    struct fc_span row;
-    enum fc_err err =
-        fc_column_read_page(grouper->part, grouper->column, page, &row, scratch[0], &values);
-    if (err == FC_OK && values)
-        err = fc_column_read_page(grouper->part, FC_COLUMN_MONTHLY, page, &row, scratch[1], &costs);
-    const size_t count = fc_docs_up(docs, first, list, FC_COLUMN_PAGE);
-    for (size_t i = 0; err == FC_OK && i < count && list[i] - first < FC_COLUMN_PAGE; i++) {
-        const size_t at = sizeof(uint32_t) * (list[i] - first);
-        const uint32_t value = values ? fc_get_be32(values + at) : 0;
-        uint32_t generation = 0;
-        if (value != 0)
-            err = read_generation(grouper, list[i], &generation);
-        if (err == FC_OK)
-            err = add_doc(grouper, list[i], generation, value,
-                          monthly_of(grouper, list[i], costs ? fc_get_be32(costs + at) : 0));
+    struct fc_span list;
+    uint32_t generation =
+        member->facets ? fc_facet_columns_code(member->facets, FC_FACET_PARTICIPANT) : 0;
+    if (generation >= FC_FACET_COLUMNS_FAR) {
+        if (fc_facet_columns_list(member->row, generation, &list) != FC_OK || list.len == 0)
+            return FC_E_CORRUPT;
+        generation = fc_facet_columns_number(list, 0);
     }
+    return add_doc(grouper, member->doc, generation, member->value,
+                   monthly_of(grouper, member->doc, member->monthly));
+}
+
+/* Both walks stand on the same page. */
+static enum fc_err add_page(struct grouper *grouper, const struct fc_column_walk *values,
+                            const struct fc_column_walk *costs)
+{
+    struct member members[FC_COLUMN_PAGE];
+    size_t count = 0;
+    enum fc_err err = FC_OK;
+    for (uint32_t group = 0; group < FC_COLUMN_GROUPS; group++) {
+        for (uint32_t mask = values->masks[group]; mask != 0 && err == FC_OK; mask &= mask - 1) {
+            const uint32_t slot = (group * FC_COLUMN_GROUP) + (uint32_t)__builtin_ctz(mask);
+            struct member *member = &members[count++];
+            *member = (struct member){.doc = (values->page * FC_COLUMN_PAGE) + slot,
+                                      .value = fc_column_walk_value(values, slot),
+                                      .monthly = fc_column_walk_value(costs, slot)};
+            if (member->value != 0)
+                err = locate_facets(grouper, member);
+        }
+    }
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = add_member(grouper, &members[i]);
     return err;
+}
+
+static enum fc_err add_merged(struct grouper *grouper, const struct fc_docs *docs)
+{
+    struct fc_column_walk values = {.run = grouper->part, .column = grouper->column, .docs = docs};
+    struct fc_column_walk costs = {.run = grouper->part, .column = FC_COLUMN_MONTHLY, .docs = docs};
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && fc_column_walk_next(&values) && fc_column_walk_next(&costs))
+        err = add_page(grouper, &values, &costs);
+    const enum fc_err values_err = fc_column_walk_end(&values);
+    const enum fc_err costs_err = fc_column_walk_end(&costs);
+    if (err != FC_OK)
+        return err;
+    return values_err != FC_OK ? values_err : costs_err;
 }
 
 /* `docs` are the part's matches, and are changed. */
@@ -182,9 +213,7 @@ static enum fc_err add_matches(struct grouper *grouper, struct fc_docs *docs)
             fc_column_pending_value(pending, grouper->column),
             monthly_of(grouper, pending->doc, fc_column_pending_value(pending, FC_COLUMN_MONTHLY)));
     }
-    for (uint32_t page = 0; err == FC_OK && fc_column_next_page(docs, &page); page++)
-        err = add_page(grouper, docs, page);
-    return err;
+    return err == FC_OK ? add_merged(grouper, docs) : err;
 }
 
 static enum fc_err add_part(struct fc_collapsed *collapsed, struct fc_search_run *part)

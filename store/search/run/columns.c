@@ -4,35 +4,7 @@
 
 #include "store/search/run/priv.h"
 
-bool fc_column_next_page(const struct fc_docs *docs, uint32_t *page)
-{
-    uint32_t doc;
-    if (*page > UINT32_MAX / FC_COLUMN_PAGE ||
-        fc_docs_up(docs, *page * FC_COLUMN_PAGE, &doc, 1) == 0)
-        return false;
-    *page = doc / FC_COLUMN_PAGE;
-    return true;
-}
-
-/* `*row` is empty if no document of the page has a value. */
-static enum fc_err read_row(struct fc_search_run *run, enum fc_column column, uint32_t page,
-                            struct fc_span *row)
-{
-    struct fc_index_key key = fc_index_key_column(column, page);
-    enum fc_err err = fc_run_get(run, &key, row);
-    if (err != FC_OK)
-        *row = (struct fc_span){0};
-    return err == FC_E_MISSING ? FC_OK : err;
-}
-
-enum fc_err fc_column_read_page(struct fc_search_run *run, enum fc_column column, uint32_t page,
-                                struct fc_span *row, uint8_t scratch[FC_COLUMN_PAGE_BYTES],
-                                const uint8_t **values)
-{
-    enum fc_err err = read_row(run, column, page, row);
-    *values = row->len > 0 ? fc_column_page_values(*row, scratch) : NULL;
-    return row->len > 0 && !*values ? FC_E_CORRUPT : err;
-}
+enum { CACHE_LINE_BYTES = 64 };
 
 uint32_t fc_column_pending_value(const struct fc_unmerged *pending, enum fc_column column)
 {
@@ -61,8 +33,10 @@ static enum fc_err advance_cursor(struct fc_column_walk *walk)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static void read_masks(struct fc_column_walk *walk)
+/* Returns whether the page has any of the documents. */
+static bool read_masks(struct fc_column_walk *walk)
 {
+    uint32_t any = 0;
     for (uint32_t group = 0; group < FC_COLUMN_GROUPS; group++) {
         const uint32_t doc = (walk->page * FC_COLUMN_PAGE) + (group * FC_COLUMN_GROUP);
         if (doc >> FC_DOCS_CHUNK_BITS >= walk->chunk_end) {
@@ -70,13 +44,30 @@ static void read_masks(struct fc_column_walk *walk)
             fc_docs_open(walk->docs, walk->chunk_end - 1, &walk->bits);
         }
         walk->masks[group] = (uint32_t)(walk->bits.words[doc % FC_DOCS_CHUNK / 64] >> doc % 64);
+        any |= walk->masks[group];
     }
+    return any != 0;
+}
+
+/* Advances to the first page from `next_page` on that has any of the documents. That is usually
+ * `next_page` itself, which is quicker to test than to search for. */
+static bool find_page(struct fc_column_walk *walk)
+{
+    uint32_t doc;
+    walk->page = walk->next_page;
+    if (walk->page >= UINT32_MAX / FC_COLUMN_PAGE)
+        return false;
+    if (walk->page > 0 && read_masks(walk))
+        return true;
+    if (fc_docs_up(walk->docs, walk->page * FC_COLUMN_PAGE, &doc, 1) == 0)
+        return false;
+    walk->page = doc / FC_COLUMN_PAGE;
+    return read_masks(walk);
 }
 
 bool fc_column_walk_next(struct fc_column_walk *walk)
 {
-    walk->page = walk->next_page;
-    if (walk->err != FC_OK || !fc_column_next_page(walk->docs, &walk->page))
+    if (walk->err != FC_OK || !find_page(walk))
         return false;
     walk->next_page = walk->page + 1;
     if (!walk->cursor || walk->cursor_page < walk->page)
@@ -85,7 +76,8 @@ bool fc_column_walk_next(struct fc_column_walk *walk)
     walk->values = walk->row.len > 0 ? fc_column_page_values(walk->row, walk->scratch) : NULL;
     if (walk->row.len > 0 && !walk->values)
         walk->err = FC_E_CORRUPT;
-    read_masks(walk);
+    for (size_t at = 0; at < walk->row.len; at += CACHE_LINE_BYTES)
+        __builtin_prefetch(walk->row.data + at);
     return walk->err == FC_OK;
 }
 

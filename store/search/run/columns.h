@@ -9,16 +9,6 @@
 #include "store/index/postings/column_pages.h"
 #include "store/search/read/search_run.h"
 
-/* Advances `*page` to the first page that has any of the documents. Returns false if there is none.
- */
-bool fc_column_next_page(const struct fc_docs *docs, uint32_t *page);
-
-/* Decodes a page into four big-endian bytes per document. `*values` is NULL if the row is empty. */
-FC_MUST_USE enum fc_err fc_column_read_page(struct fc_search_run *part, enum fc_column column,
-                                            uint32_t page, struct fc_span *row,
-                                            uint8_t scratch[FC_COLUMN_PAGE_BYTES],
-                                            const uint8_t **values);
-
 /* This many documents are tested together. Such a group never spans two pages or chunks. */
 enum { FC_COLUMN_GROUP = 32, FC_COLUMN_GROUPS = FC_COLUMN_PAGE / FC_COLUMN_GROUP };
 _Static_assert(FC_COLUMN_PAGE % FC_COLUMN_GROUP == 0, "a page has whole groups");
@@ -32,7 +22,7 @@ struct fc_column_walk {
     uint32_t page;
     uint32_t masks[FC_COLUMN_GROUPS]; /* a bit for each of the page's documents that is in `docs` */
     struct fc_span row;
-    const uint8_t *values; /* as fc_column_read_page gives them */
+    const uint8_t *values; /* four big-endian bytes per document; NULL if the row is empty */
     /* Private: */
     enum fc_err err;
     struct fc_kv_cursor *cursor;
@@ -44,6 +34,11 @@ struct fc_column_walk {
 
 bool fc_column_walk_next(struct fc_column_walk *walk);
 FC_MUST_USE enum fc_err fc_column_walk_end(struct fc_column_walk *walk);
+
+static inline uint32_t fc_column_walk_value(const struct fc_column_walk *walk, uint32_t slot)
+{
+    return walk->values ? fc_get_be32(walk->values + (sizeof(uint32_t) * slot)) : 0;
+}
 
 /* Four values, which the processor compares at once. A comparison gives all ones or 0 for each. */
 typedef uint32_t fc_column_lanes __attribute__((vector_size(16)));

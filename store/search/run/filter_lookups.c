@@ -57,3 +57,25 @@ enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
     }
     return err;
 }
+
+enum fc_err fc_run_cached_filter(struct fc_search_run *part, struct fc_span key,
+                                 fc_part_finder *find, const void *ctx, struct fc_docs *docs)
+{
+    struct fc_cache *cache = &part->memory->filters;
+    if (part->number == 0)
+        return find(part, ctx, docs);
+    fc_cache_enter(cache, part->number);
+    const struct fc_cached_postings *cached = fc_cache_find(cache, key);
+    if (cached) {
+        fc_docs_or(docs, cached->tiers[0]);
+        return FC_OK;
+    }
+    struct fc_docs *found[FC_TIERS] = {fc_docs_create()};
+    const enum fc_err err = found[0] ? find(part, ctx, found[0]) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        fc_postings_cache_copy(cache, key, found);
+        fc_docs_or(docs, found[0]);
+    }
+    fc_docs_destroy(found[0]);
+    return err;
+}

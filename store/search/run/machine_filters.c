@@ -150,9 +150,9 @@ void fc_run_measure_distance(const struct fc_search_run *run, struct fc_point si
 
 /* -- all of them ------------------------------------------------------------------------------- */
 
-enum fc_err fc_run_machine_filter(struct fc_search_run *part, const struct fc_query_term *term,
-                                  struct fc_docs *docs)
+static enum fc_err add_matches(struct fc_search_run *part, const void *ctx, struct fc_docs *docs)
 {
+    const struct fc_query_term *term = ctx;
     const struct fc_span text = fc_run_value(part, term);
     struct fc_attribute_filter filter;
     struct fc_circle circle;
@@ -169,4 +169,12 @@ enum fc_err fc_run_machine_filter(struct fc_search_run *part, const struct fc_qu
     return fc_attributes[filter.attribute].type == FC_ATTRIBUTE_QUANTITY
                ? add_quantity(part, &filter, docs)
                : fc_run_tested_terms(part, FC_FILTER_ATTRIBUTE, has_code, &filter, docs);
+}
+
+enum fc_err fc_run_machine_filter(struct fc_search_run *part, const struct fc_query_term *term,
+                                  struct fc_docs *docs)
+{
+    uint8_t key[1 + FC_QUERY_TEXT_BYTES_MAX] = {(uint8_t)term->field};
+    memcpy(key + 1, fc_run_value(part, term).data, term->len);
+    return fc_run_cached_filter(part, fc_span(key, 1U + term->len), add_matches, term, docs);
 }

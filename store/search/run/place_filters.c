@@ -115,7 +115,7 @@ static bool is_outside(struct fc_span term, const void *set)
 }
 
 struct wanted_set {
-    enum fc_facet facet;
+    enum fc_query_field field;
     struct fc_country_set countries;
 };
 
@@ -124,7 +124,7 @@ struct wanted_set {
 static enum fc_err add_within(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
 {
     const struct wanted_set *wanted = ctx;
-    const uint8_t kind = (uint8_t)wanted->facet;
+    const uint8_t kind = (uint8_t)fc_field_facet(wanted->field);
     struct fc_docs *inside = fc_docs_create(), *outside = fc_docs_create();
     enum fc_err err = FC_E_NOMEM;
     if (inside && outside)
@@ -140,15 +140,23 @@ static enum fc_err add_within(struct fc_search_run *run, const void *ctx, struct
     return err;
 }
 
+static enum fc_err add_cached_within(struct fc_search_run *part, const void *ctx,
+                                     struct fc_docs *docs)
+{
+    const struct wanted_set *wanted = ctx;
+    uint8_t key[1 + sizeof wanted->countries] = {(uint8_t)wanted->field};
+    memcpy(key + 1, &wanted->countries, sizeof wanted->countries);
+    return fc_run_cached_filter(part, fc_span(key, sizeof key), add_within, wanted, docs);
+}
+
 /* Adds the documents whose countries all lie in the set that the terms make together. The terms are
  * all of one field. */
 enum fc_err fc_run_only_places(struct fc_search_run *run, const struct fc_query_term *terms,
                                size_t count, struct fc_docs *docs)
 {
-    struct wanted_set wanted = {.facet = fc_field_facet(terms[0].field)};
+    struct wanted_set wanted = {.field = terms[0].field};
     /* A value that is not a country can be ignored, because that only makes the filter stricter. */
     for (size_t i = 0; i < count; i++)
         (void)fc_country_set_read(&wanted.countries, fc_run_value(run, &terms[i]));
-    /* Call add_within for each replica of the search, and unite the results. */
-    return fc_run_gather(run, add_within, &wanted, docs);
+    return fc_run_gather(run, add_cached_within, &wanted, docs);
 }

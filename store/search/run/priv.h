@@ -173,6 +173,11 @@ FC_MUST_USE enum fc_err fc_run_filter_term(struct fc_search_run *run, unsigned k
 FC_MUST_USE enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
                                             bool (*test)(struct fc_span value, const void *ctx),
                                             const void *ctx, struct fc_docs *docs);
+/* Adds what `find` adds, which is cached for the commit. `key` must have all else that it depends
+ * on, and start with a value of enum fc_query_field. */
+FC_MUST_USE enum fc_err fc_run_cached_filter(struct fc_search_run *part, struct fc_span key,
+                                             fc_part_finder *find, const void *ctx,
+                                             struct fc_docs *docs);
 
 /* -- place_filters.c --------------------------------------------------------------------------- */
 

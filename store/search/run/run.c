@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/core/record/restricted.h"
+#include "store/derived/offers/periods.h"
 #include "store/derived/views/derived.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/observer.h"
@@ -491,6 +492,8 @@ static void memory_destroy(void *kept)
     fc_name_walks_destroy(memory->walks);
     fc_unmerged_items_destroy(memory->unmerged);
     fc_cache_finish(&memory->spellings);
+    fc_cache_finish(&memory->filters);
+    fc_cache_finish(&memory->periods);
     fc_spoken_destroy(memory->spoken);
     fc_copies_destroy(memory->copies);
     fc_identities_finish(&memory->identities);
@@ -506,6 +509,8 @@ static struct fc_query_memory *memory_of(struct fc_replica *replica)
     fc_cache_init(&memory->words, &fc_word_cache, replica->budget);
     fc_cache_init(&memory->concepts, &fc_concept_cache, replica->budget);
     fc_cache_init(&memory->spellings, &fc_spelling_cache, replica->budget);
+    fc_cache_init(&memory->filters, &fc_word_cache, replica->budget);
+    fc_cache_init(&memory->periods, &fc_periods_cache, replica->budget);
     memory->names_read_max = FC_NAMES_READ_MAX;
     memory->names_kept_max = FC_NAME_ORDER_DOCS_MAX;
     memory->names_walked_max = FC_NAMES_WALKED;
