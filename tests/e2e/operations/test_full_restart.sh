@@ -30,12 +30,14 @@ backup_is_whole() { # NAME
     fc "$1" verify >/dev/null
 }
 
-post_in_a_burst() { # COUNT: the last 16 are large. One curl sends all, so a busy machine is quick too.
+# One curl sends all, so a busy machine is quick too. The last 100 are too large together for the
+# store's free pages, but each is small enough to be deferred.
+post_in_a_burst() { # COUNT
     local i text requests=()
     for ((i = $1; i > 0; i--)); do
         published=$((published + 1))
         text=""
-        [ $i -gt 16 ] || text=$(openssl rand -hex 20000)
+        [ $i -gt 100 ] || text=$(openssl rand -hex 14000)
         echo "{\"id\":\"urn:e$published\",\"type\":\"x\",\"title\":\"e$published\",\"text\":\"$text\"}" \
             >"$SCRATCH/body$i"
         requests+=(--next -sS --fail-with-body -H "Authorization: Bearer $token"
@@ -49,7 +51,7 @@ post_in_a_burst() { # COUNT: the last 16 are large. One curl sends all, so a bus
 published=0
 for attempt in 1 2 3 4 5 failed; do
     [ $attempt != failed ] || fail "no commit stayed in the journal"
-    post_in_a_burst 90
+    post_in_a_burst 180
     kill -STOP "${PID[solo]}"
     fill
     kill -CONT "${PID[solo]}"
