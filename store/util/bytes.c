@@ -64,7 +64,7 @@ int fc_span_index(struct fc_span text, const char *const *words)
 bool fc_is_one_of(const char *text, const char *const *words)
 {
     for (; text && *words; words++)
-        if (strcmp(text, *words) == 0)
+        if (text[0] == (*words)[0] && strcmp(text, *words) == 0)
             return true;
     return false;
 }

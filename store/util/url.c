@@ -14,9 +14,11 @@ static struct fc_span skip_bytes(struct fc_span text, size_t len)
 /* Consumes `rest` up to the first of the characters in `delimiters`. */
 static struct fc_span take_until(struct fc_span *rest, const char *delimiters)
 {
-    size_t len = 0;
-    while (len < rest->len && !(rest->data[len] && strchr(delimiters, rest->data[len])))
-        len++;
+    size_t len = rest->len;
+    for (; *delimiters && len > 0; delimiters++) {
+        const uint8_t *found = memchr(rest->data, *delimiters, len);
+        len = found ? (size_t)(found - rest->data) : len;
+    }
     const struct fc_span taken = fc_span(rest->data, len);
     *rest = skip_bytes(*rest, len);
     return taken;

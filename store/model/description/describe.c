@@ -375,5 +375,6 @@ void fc_describe(struct fc_describer *describer)
     fc_describe_other_texts(describer);
     if (describer->subject)
         fc_describe_leftovers(describer);
-    fc_describe_warnings(describer);
+    if (!describer->omits_warnings)
+        fc_describe_warnings(describer);
 }

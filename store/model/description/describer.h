@@ -33,6 +33,7 @@ struct fc_desc_object {
      * collected in `other_texts` for the full-text search. */
     bool is_used;
     bool is_plain_text; /* `text` has been converted to plain text */
+    bool names_no_node; /* fc_desc_node_of has looked `text` up in vain */
     /* hosting.c has taken it as a site, or jurisdictions.c as a country whose law applies. */
     bool is_placed;
     uint8_t unread; /* enum fc_unread_fact: a step could not read it, and leftovers.c lists it */
@@ -92,6 +93,7 @@ struct fc_desc_list {
 
 /* The state while one document is being described. */
 struct fc_describer {
+    bool omits_warnings; /* nobody will read them */
     struct fc_arena *arena;
     struct fc_desc_cache *cache; /* may be NULL */
     const struct fc_statements *statements;

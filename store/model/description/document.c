@@ -83,7 +83,9 @@ static enum fc_err check_key(const struct fc_statements *statements, struct fc_e
 static enum fc_err describe(const struct request *request, struct fc_document *out,
                             struct fc_error *error)
 {
-    struct fc_describer describer = {.arena = &out->arena,
+    struct fc_describer describer = {.omits_warnings =
+                                         request->each && request->cache, /* for a search */
+                                     .arena = &out->arena,
                                      .cache = request->cache,
                                      .statements = &out->statements,
                                      .extras = request->extras,

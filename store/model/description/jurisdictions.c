@@ -353,7 +353,10 @@ void fc_describe_jurisdictions(struct fc_describer *describer)
         return;
     add_providers(&collector);
     add_chain(&collector, describer->subject, FC_PROP_SUBCONTRACTOR, FC_JURISDICTION_SUBCONTRACTOR);
-    fc_desc_walk(describer, add_deep_party, &collector);
+    if (fc_desc_any_has(describer, FC_PROP_DEPENDENCY) ||
+        fc_desc_any_has(describer, FC_PROP_OWNER) ||
+        fc_desc_any_has(describer, FC_PROP_SUBCONTRACTOR))
+        fc_desc_walk(describer, add_deep_party, &collector);
     add_chain(&collector, describer->subject, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
     if (fc_desc_any_has(describer, FC_PROP_TRANSFER))
         fc_desc_walk(describer, add_deep_transfer, &collector);

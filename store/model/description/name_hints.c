@@ -19,7 +19,7 @@ static struct fc_span take_word(const char **text)
 static bool is_one_of(struct fc_span word, const char *const *words)
 {
     for (; *words; words++)
-        if (fc_ascii_eq(word, *words))
+        if ((word.data[0] | 0x20) == (*words)[0] && fc_ascii_eq(word, *words))
             return true;
     return false;
 }

@@ -43,10 +43,14 @@ struct fc_desc_node *fc_desc_node_of(struct fc_describer *describer, struct fc_d
     if (object->node)
         return object->node->source->properties ? object->node : NULL;
     /* Only a text with a colon can be an IRI or a blank node's label. */
-    if (object->len == 0 || !strchr(object->text, ':'))
+    if (object->len == 0 || object->names_no_node)
         return NULL;
-    const struct fc_stmt_node *found = fc_statements_find(describer->statements, object->text);
-    return found && found->properties ? &describer->nodes[found->number] : NULL;
+    const struct fc_stmt_node *found =
+        strchr(object->text, ':') ? fc_statements_find(describer->statements, object->text) : NULL;
+    if (found && found->properties)
+        return &describer->nodes[found->number];
+    object->names_no_node = true;
+    return NULL;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */

@@ -120,8 +120,16 @@ bool fc_desc_any_has(const struct fc_describer *describer, enum fc_property prop
 
 const char *fc_walk_path(struct fc_describer *describer, const struct fc_walk_step *step)
 {
-    const char *path = fc_desc_printf(describer, "%.60s", step->object->name->local);
-    for (step = step->above; step && path; step = step->above)
-        path = fc_desc_printf(describer, "%.60s/%s", step->object->name->local, path);
+    enum { NAME_BYTES = 60 };
+    size_t size = 0;
+    for (const struct fc_walk_step *at = step; at; at = at->above)
+        size += strnlen(at->object->name->local, NAME_BYTES) + 1;
+    char *path = fc_desc_alloc(describer, size);
+    for (char separator = '\0'; path && step; step = step->above, separator = '/') {
+        const size_t len = strnlen(step->object->name->local, NAME_BYTES);
+        path[--size] = separator;
+        size -= len;
+        memcpy(path + size, step->object->name->local, len);
+    }
     return path;
 }
