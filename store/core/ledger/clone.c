@@ -143,6 +143,7 @@ struct roll *fc_roll_clone(const struct roll *from)
     to->recent = from->recent;
     to->traits = copy_of(from->traits, from->trait_count, sizeof *to->traits, &failed);
     to->trait_count = to->trait_cap = from->trait_count;
+    failed = failed || fc_hash_table_copy(&to->key_holders, &from->key_holders) != FC_OK;
     to->reachable.places =
         copy_of(from->reachable.places, from->reachable.count, sizeof(uint32_t), &failed);
     to->reachable.count = to->reachable.cap = from->reachable.count;

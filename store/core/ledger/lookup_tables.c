@@ -92,6 +92,7 @@ void fc_roll_release(struct roll *roll)
     free(roll->nodes.list);
     free(roll->reachable.places);
     free(roll->traits);
+    fc_hash_table_finish(&roll->key_holders);
     free(roll->rivals.list);
     free(roll);
 }
@@ -242,4 +243,29 @@ enum fc_err fc_roll_party(struct roll *roll, const struct fc_hash *id, struct pa
     roll->party_count++;
     *out = party;
     return FC_OK;
+}
+
+static enum fc_err add_key(struct roll *roll, const struct party *party, const struct fc_key *key)
+{
+    struct fc_hash_probe probe = fc_hash_table_probe(&roll->key_holders, fc_get_be32(key->b));
+    while (fc_hash_probe_next(&probe))
+        if (probe.value == fc_party_short_id(party))
+            return FC_OK;
+    const enum fc_err err = fc_hash_table_reserve(&roll->key_holders, 1);
+    if (err == FC_OK)
+        fc_hash_table_add(&roll->key_holders, probe.hash, fc_party_short_id(party));
+    return err;
+}
+
+enum fc_err fc_party_list_keys(struct roll *roll, const struct party *party)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < party->certificates.count && err == FC_OK; i++) {
+        const struct fc_certificate *certificate =
+            &party->certificates.list[i]->fact->held.certificate;
+        err = add_key(roll, party, &certificate->feed_key);
+        if (err == FC_OK)
+            err = add_key(roll, party, &certificate->recovery_key);
+    }
+    return err;
 }

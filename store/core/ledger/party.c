@@ -436,6 +436,7 @@ enum fc_err fc_party_decide(struct roll *roll, struct party *party)
     party->has_foreign_keys = fc_party_has_foreign_keys(party);
     list_certified(roll, party);
     enum fc_err err = fc_party_update_traits(roll, party);
+    err = err == FC_OK ? fc_party_list_keys(roll, party) : err;
     return err == FC_OK ? fc_party_claim(roll, party) : err;
 }
 

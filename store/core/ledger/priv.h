@@ -139,6 +139,7 @@ struct roll {
     struct claims rivals; /* claims to keys that are somebody else's */
     struct party_traits *traits; /* of the parties that have or had any, ascending by id */
     size_t trait_count, trait_cap;
+    struct fc_hash_table key_holders; /* store/core/ledger/key_holders.c */
     struct recent_updates recent; /* how it came about; no decision rests on that */
 };
 
@@ -250,6 +251,13 @@ void fc_ledger_update_digest(struct fc_ledger *ledger, const struct fc_hash *add
 /* store/core/ledger/recent.c: `before` is what the roll held until then. */
 void fc_roll_note_update(struct roll *roll, const struct set_sum *before,
                          struct fc_ledger_update update);
+
+/* Adds the keys of the party's certificates to `roll->key_holders`, under its short id. */
+enum fc_err fc_party_list_keys(struct roll *roll, const struct party *party);
+static inline uint32_t fc_party_short_id(const struct party *party)
+{
+    return fc_get_be32(party->id.b) >> 1; /* the table cannot hold UINT32_MAX */
+}
 
 /* store/core/ledger/traits.c */
 enum fc_err fc_party_update_traits(struct roll *roll, const struct party *party);
