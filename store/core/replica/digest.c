@@ -28,6 +28,8 @@ static bool counts(const struct fc_feed *feed)
 static void count_in(struct fc_replica *replica, const struct fc_feed *feed)
 {
     replica->missing += feed->aside ? 0 : feed->missing;
+    if (!feed->aside && feed->time_ms > replica->newest_ms)
+        replica->newest_ms = feed->time_ms;
     if (!counts(feed))
         return;
     for (int i = 0; i < 4; i++)
@@ -49,18 +51,57 @@ static void count_out(struct fc_replica *replica, const struct fc_feed *feed)
     replica->digest.bytes -= feed->bytes;
 }
 
+static void list_head(struct fc_replica *replica, const struct fc_hash *participant,
+                      const struct fc_feed *feed);
+
+static enum fc_err list_arrived_head(void *ctx, const struct fc_arrival *arrival)
+{
+    struct fc_replica *replica = ctx;
+    struct fc_replica_row row;
+    const enum fc_err err = fc_replica_row_get(replica, &arrival->subject, &row);
+    list_head(replica, &arrival->subject, err == FC_OK && counts(&row.feed) ? &row.feed : NULL);
+    return err == FC_E_MISSING ? fc_buf_check(&replica->head_list) : err;
+}
+
+/* A reader brings its list up to date from the arrival log, and takes the writer's totals. A feed
+ * can also leave or return without an arrival, which the sum of the heads then shows. */
+static bool follow_writer(struct fc_replica *replica)
+{
+    const struct fc_replica_totals *totals = replica->writer_totals;
+    struct fc_heads_sum sum = {{0}};
+    if (!totals || replica->listed_arrival == 0 ||
+        fc_replica_arrivals_of(replica, 1u << FC_RECORD_HEAD, replica->listed_arrival,
+                               list_arrived_head, replica) != FC_OK)
+        return false;
+    const struct listed_head *list = (const void *)replica->head_list.data;
+    for (size_t at = 0; at < replica->head_list.len / sizeof *list; at++)
+        for (int i = 0; i < 4; i++)
+            sum.words[i] += fc_get_be64(list[at].hash.b + 8 * i);
+    if (replica->head_list.failed || memcmp(&sum, &totals->heads, sizeof sum) != 0)
+        return false;
+    replica->heads = totals->heads;
+    replica->digest = totals->digest;
+    replica->missing = totals->missing;
+    replica->newest_ms = totals->newest_ms;
+    return true;
+}
+
 static enum fc_err read_heads(struct fc_replica *replica)
 {
     struct fc_replica_read read;
     struct fc_kv_cursor *cursor = NULL;
     struct fc_replica_row row;
-    replica->heads_known = replica->digest_known = false;
+    replica->heads_known = follow_writer(replica);
+    replica->digest_known = false;
+    replica->listed_arrival = fc_replica_arrival_mark(replica).index;
+    if (replica->heads_known)
+        return FC_OK;
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
     replica->heads = (struct fc_heads_sum){{0}};
     replica->digest = (struct fc_digest){0};
-    replica->missing = 0;
+    replica->missing = replica->newest_ms = 0;
     fc_buf_finish(&replica->head_list);
     err = fc_kv_cursor_open(read.txn, FC_TABLE_FEED, &cursor);
     while (err == FC_OK && (err = fc_replica_row_next(cursor, fc_span(NULL, 0), &row)) == FC_OK) {
@@ -128,6 +169,13 @@ enum fc_err fc_replica_missing(struct fc_replica *replica, uint64_t *count)
     return err;
 }
 
+enum fc_err fc_replica_newest(struct fc_replica *replica, uint64_t *time_ms)
+{
+    enum fc_err err = replica->heads_known ? FC_OK : read_heads(replica);
+    *time_ms = err == FC_OK ? replica->newest_ms : 0;
+    return err;
+}
+
 void fc_replica_copy_digest(struct fc_replica *replica, const struct fc_replica *twin)
 {
     assert(replica->shared && twin->shared == replica->shared);
@@ -136,6 +184,7 @@ void fc_replica_copy_digest(struct fc_replica *replica, const struct fc_replica 
     replica->heads = twin->heads;
     replica->digest = twin->digest;
     replica->missing = twin->missing;
+    replica->newest_ms = twin->newest_ms;
 }
 
 /* Replaces a participant's place in the list; `feed` is NULL if it has none any more. */
@@ -175,6 +224,11 @@ enum fc_err fc_replica_digest_follow(struct fc_replica *replica, const struct fc
         count_out(replica, &old.feed);
     else if (err != FC_E_MISSING)
         return err;
+    if (err == FC_OK && !old.feed.aside && old.feed.time_ms == replica->newest_ms &&
+        (!row || row->feed.aside || row->feed.time_ms < old.feed.time_ms)) {
+        replica->heads_known = false; /* which is the newest now, only all rows can say */
+        return FC_OK;
+    }
     if (row)
         count_in(replica, &row->feed);
     if (!replica->shared)

@@ -18,6 +18,9 @@ struct view {
     uint64_t number;
     struct fc_replica_state state;
     uint64_t takedowns_local;
+    bool has_totals;
+    struct fc_replica_totals totals;
+    uint32_t index_rate;
     struct still *still;
     unsigned readers; /* that see it now; guarded by the mutex, as the list is */
     struct view *next;
@@ -123,10 +126,14 @@ static enum fc_err offer(struct fc_readers *readers, uint64_t number, bool ledge
         free(view);
         return FC_E_NOMEM;
     }
-    *view = (struct view){.number = number,
-                          .state = replica->state,
-                          .takedowns_local = replica->takedowns_local,
-                          .still = still};
+    *view = (struct view){
+        .number = number,
+        .state = replica->state,
+        .takedowns_local = replica->takedowns_local,
+        .has_totals = replica->heads_known,
+        .totals = {replica->heads, replica->digest, replica->missing, replica->newest_ms},
+        .index_rate = replica->index_rate,
+        .still = still};
     views_destroy(replace(readers, number, view));
     return FC_OK;
 }
@@ -266,6 +273,8 @@ enum fc_err fc_reader_begin(struct fc_reader *reader, struct fc_replica **out)
     replica->ledger = reader->view->still->ledger;
     replica->state = reader->view->state;
     replica->takedowns_local = reader->view->takedowns_local;
+    replica->writer_totals = reader->view->has_totals ? &reader->view->totals : NULL;
+    replica->index_rate = reader->view->index_rate;
     replica->row_known = false;
     replica->heads_known = replica->heads_known && reader->number == reader->view->number;
     reader->number = reader->view->number;

@@ -115,6 +115,8 @@ FC_MUST_USE enum fc_err fc_replica_digest(struct fc_replica *replica, struct fc_
 void fc_replica_copy_digest(struct fc_replica *replica, const struct fc_replica *twin);
 /* Contents that are still wanted, of all feeds that are not set aside. Kept up as feeds change. */
 FC_MUST_USE enum fc_err fc_replica_missing(struct fc_replica *replica, uint64_t *count);
+/* The latest time in their heads, or 0. */
+FC_MUST_USE enum fc_err fc_replica_newest(struct fc_replica *replica, uint64_t *time_ms);
 
 /* A held head and its ops, newest first, from `below` (exclusive; 0: from the newest). Spans are
  * valid during the callback. Only the last FC_HEADS_KEPT are kept. */

@@ -35,6 +35,12 @@ struct fc_replica_guest {
 
 void fc_replica_guest_destroy(struct fc_replica_guest *guest);
 
+struct fc_replica_totals { /* as in struct fc_replica; the digest has no hash */
+    struct fc_heads_sum heads;
+    struct fc_digest digest;
+    uint64_t missing, newest_ms;
+};
+
 struct fc_replica {
     struct fc_kv *kv;
     struct fc_shared *shared; /* caches shared in a simulation, or NULL */
@@ -72,7 +78,13 @@ struct fc_replica {
     struct fc_heads_sum heads; /* the sum of the hashes of the feeds' heads */
     struct fc_buf head_list;   /* the list of heads that is hashed to give the digest */
     struct fc_digest digest;
-    uint64_t missing; /* the number of contents still to be fetched */
+    uint64_t missing;   /* the number of contents still to be fetched */
+    uint64_t newest_ms; /* the latest time in the head of a feed that is not set aside */
+    /* Only in a reader's replica: the totals as the writer had them at the commit, or NULL; and the
+     * arrival up to which `head_list` is known. */
+    const struct fc_replica_totals *writer_totals;
+    uint64_t listed_arrival;
+    uint32_t index_rate; /* see fc_replica_note_index_rate */
 
     uint64_t takedowns_local; /* the number of this node's own takedowns */
     /* The hash of a charter that is to be pinned (chosen over any rival) when it arrives, or

@@ -109,6 +109,46 @@ static void expect(struct fc_replica *replica, const struct fc_test_party *party
     fc_buf_finish(&got);
 }
 
+static void expect_writers_totals(struct world *world, struct fc_reader *reader)
+{
+    struct fc_replica *replicas[2] = {world->replica};
+    struct fc_digest digests[2];
+    uint64_t newest_ms[2];
+    ok(fc_reader_begin(reader, &replicas[1]));
+    for (int i = 0; i < 2; i++) {
+        ok(fc_replica_digest(replicas[i], &digests[i]));
+        ok(fc_replica_newest(replicas[i], &newest_ms[i]));
+    }
+    fc_reader_end(reader);
+    assert_memory_equal(&digests[0].hash, &digests[1].hash, sizeof digests[0].hash);
+    assert_int_equal(digests[0].entries, digests[1].entries);
+    assert_int_equal(newest_ms[0], newest_ms[1]);
+}
+
+static void totals_follow_the_writer(void **state)
+{
+    struct world *world = *state;
+    struct fc_reader *reader;
+    ok(fc_reader_open(world->readers, &reader));
+    ok(add(world, &world->fed.charter_record));
+    for (unsigned i = 0; i < PARTIES; i++) {
+        ok(add(world, &world->parties[i].certificate_record));
+        put(world, &world->parties[i], "urn:a", "{}");
+        put(world, &world->parties[i / 2], "urn:b", i % 2 ? "{}" : "[]");
+        expect_writers_totals(world, reader);
+    }
+    /* A recovery sets a feed aside, without a new head in the arrival log. */
+    for (unsigned i = 0; i < PARTIES; i++) {
+        fc_test_recover(&world->parties[i], 1, 0);
+        ok(add(world, &world->parties[i].certificate_record));
+        expect_writers_totals(world, reader);
+    }
+    uint64_t newest_ms;
+    ok(fc_replica_newest(world->replica, &newest_ms));
+    assert_int_equal(newest_ms, 0);
+    fc_reader_close(reader);
+}
+
 static void one_commit_whole(void **state)
 {
     struct world *world = *state;
@@ -360,6 +400,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(one_commit_whole, setup, teardown),
+        cmocka_unit_test_setup_teardown(totals_follow_the_writer, setup, teardown),
         cmocka_unit_test_setup_teardown(what_was_aborted_is_never_seen, setup, teardown),
         cmocka_unit_test_setup_teardown(the_whole_is_checked_meanwhile, setup, teardown),
         cmocka_unit_test(memory_and_shared_replicas_have_none),
