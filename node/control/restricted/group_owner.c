@@ -24,15 +24,6 @@ static struct fc_hash index_hash(void)
     return fc_key_hash(fc_span_str(id.text));
 }
 
-enum fc_err fc_group_indexes_each(struct fc_replica *replica,
-                                  enum fc_err (*each)(void *ctx, const struct fc_hash *participant,
-                                                      const struct fc_entry *entry),
-                                  void *ctx)
-{
-    struct fc_hash key_hash = index_hash();
-    return fc_replica_holders(replica, &key_hash, each, ctx);
-}
-
 bool fc_group_error_is_fatal(enum fc_err err)
 {
     return err == FC_E_NOMEM || err == FC_E_IO || err == FC_E_CORRUPT || err == FC_E_FULL ||

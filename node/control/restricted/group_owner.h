@@ -54,13 +54,6 @@ struct fc_group_owner {
 /* The key of the group index's entry. */
 struct fc_restricted_id fc_group_index_id(void);
 
-/* Calls back for the group index of each feed that has one. */
-FC_MUST_USE enum fc_err fc_group_indexes_each(struct fc_replica *replica,
-                                              enum fc_err (*each)(void *ctx,
-                                                                  const struct fc_hash *participant,
-                                                                  const struct fc_entry *entry),
-                                              void *ctx);
-
 /* Whether the error means that the store failed or memory ran out. Other errors concern only the
  * entry at hand. */
 bool fc_group_error_is_fatal(enum fc_err err);

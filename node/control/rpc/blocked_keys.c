@@ -8,6 +8,7 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/expiring_certificates.h"
 #include "node/control/rpc/withheld.h"
+#include "node/state/home/local_members.h"
 #include "store/core/ledger/rules.h"
 
 struct listing {
@@ -72,24 +73,21 @@ static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *on
                                const struct fc_home *home)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(listing->replica);
-    struct fc_key *keys = NULL;
-    size_t key_count = 0;
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
+    struct fc_local_members hosted = {0};
+    enum fc_err err = home ? fc_local_members_hosted(home, ledger, &hosted) : FC_OK;
+    const size_t count = home ? hosted.count : fc_ledger_participant_count(ledger);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_participant member;
-        fc_ledger_participant_at(ledger, i, &member);
+        if (home)
+            member = hosted.list[i];
+        else
+            fc_ledger_participant_at(ledger, i, &member);
         if ((only && !fc_hash_eq(only, &member.id)) || !fc_ledger_has_rules(ledger, &member.id))
             continue;
-        if (home && !keys) /* read the files only when needed */
-            keys = fc_service_feed_keys(home, &key_count);
-        bool wanted = !home;
-        for (size_t j = 0; j < key_count && !wanted; j++)
-            wanted = fc_key_eq(&keys[j], &member.certificate->certificate.feed_key);
         listing->name = member.certificate->certificate.name;
-        if (wanted)
-            err = fc_ledger_rulings(ledger, &member.id, list_block, listing);
+        err = fc_ledger_rulings(ledger, &member.id, list_block, listing);
     }
-    free(keys);
+    free(hosted.list);
     return err;
 }
 

@@ -4,6 +4,7 @@
 
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/home/keyfile.h"
+#include "node/state/home/local_members.h"
 
 struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count)
 {
@@ -25,29 +26,21 @@ struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count)
 uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
                             struct fc_message_ending out[FC_MESSAGE_ENDINGS_MAX])
 {
-    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
-    struct fc_key *keys = NULL;
-    size_t key_count = 0;
+    struct fc_local_members hosted = {0};
     uint64_t found = 0;
-    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant member;
-        fc_ledger_participant_at(ledger, i, &member);
+    if (service->home && fc_local_members_hosted(service->home, fc_replica_ledger(service->replica),
+                                                 &hosted) != FC_OK)
+        hosted.count = 0;
+    for (size_t i = 0; i < hosted.count; i++) {
+        const struct fc_participant member = hosted.list[i];
         const struct fc_certificate *certificate = &member.certificate->certificate;
         if (member.revocation || !fc_expiry_soon(certificate->not_after_ms, now_ms))
             continue;
-        if (!keys) /* read the files only when needed */
-            keys = fc_service_feed_keys(service->home, &key_count);
-        bool is_hosted = false;
-        for (size_t j = 0; j < key_count && !is_hosted; j++)
-            is_hosted = fc_key_eq(&keys[j], &certificate->feed_key);
-        if (!is_hosted)
-            continue;
-
         if (found < FC_MESSAGE_ENDINGS_MAX)
             out[found] =
                 (struct fc_message_ending){member.id, certificate->name, certificate->not_after_ms};
         found++;
     }
-    free(keys);
+    free(hosted.list);
     return found;
 }

@@ -7,6 +7,7 @@
 #include "node/control/rpc/call.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/key_set.h"
+#include "node/state/home/local_members.h"
 #include "node/state/home/marks.h"
 #include "node/state/restricted/reading_keys.h"
 #include "store/util/append.h"
@@ -71,12 +72,17 @@ enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *repl
     if (err == FC_OK)
         err = fc_key_set_load(search.home, FC_KEY_GOVERNOR, &search.governor);
 
-    for (size_t i = 0; err == FC_OK && i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant member;
-        fc_ledger_participant_at(ledger, i, &member);
-        if (!member.revocation)
-            check_participant(&search, &member.certificate->certificate);
-    }
+    struct fc_local_members members = {0};
+    if (err == FC_OK)
+        err = fc_local_members_add(&members, ledger, &search.feed);
+    if (err == FC_OK)
+        err = fc_local_members_add(&members, ledger, &search.recovery);
+    if (err == FC_OK)
+        err = fc_local_members_add_readers(&members, ledger, home);
+    for (size_t i = 0; err == FC_OK && i < members.count; i++)
+        if (!members.list[i].revocation)
+            check_participant(&search, &members.list[i].certificate->certificate);
+    free(members.list);
 
     for (uint32_t i = 0; err == FC_OK && charter && i < charter->charter.governor_count; i++) {
         const struct fc_governor *governor = &charter->charter.governors[i];

@@ -9,20 +9,6 @@
 #include "store/index/postings/rebuild.h"
 #include "store/util/os/address_space.h"
 
-struct feed_totals {
-    /* The number of documents that have not arrived, and the date of the newest head. */
-    uint64_t missing, newest_ms;
-};
-
-static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
-{
-    struct feed_totals *sums = ctx;
-    sums->missing += feed->missing;
-    if (feed->time_ms > sums->newest_ms)
-        sums->newest_ms = feed->time_ms;
-    return FC_OK;
-}
-
 static void describe_federation(const struct fc_service *service, struct fc_message_status *status)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
@@ -62,17 +48,16 @@ static void describe_certificates(const struct fc_service *service, uint64_t now
 static enum fc_err describe_store(struct fc_replica *replica, struct fc_message_status *status)
 {
     struct fc_index_progress indexed = {0};
-    struct feed_totals sums = {0};
     struct fc_arrival_mark mark = fc_replica_arrival_mark(replica);
     enum fc_err err = fc_replica_digest(replica, &status->digest);
     if (err == FC_OK)
-        err = fc_replica_feeds(replica, add_feed, &sums);
+        err = fc_replica_missing(replica, &status->missing);
+    if (err == FC_OK)
+        err = fc_replica_newest(replica, &status->newest_ms);
     if (err == FC_OK)
         err = fc_replica_index_progress(replica, &indexed);
     status->index_ready = fc_replica_index_state(replica) == FC_INDEX_READY;
     status->indexed = indexed.done;
-    status->missing = sums.missing;
-    status->newest_ms = sums.newest_ms;
     status->epoch = mark.epoch;
     status->arrivals = mark.index;
     return err;

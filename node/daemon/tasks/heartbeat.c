@@ -13,7 +13,6 @@ static void end_round(struct fc_heartbeats *heartbeats)
 void fc_heartbeats_finish(struct fc_heartbeats *heartbeats)
 {
     end_round(heartbeats);
-    fc_feed_owners_finish(&heartbeats->owners);
 }
 
 /* Signs a heartbeat, which is a write without operations. Only an error of the store (`err`) is
@@ -74,8 +73,8 @@ static enum fc_err check_key(struct fc_heartbeats *heartbeats, const char *name,
         return FC_OK;
     /* `skip` steps through the key's owners, and FC_E_MISSING follows the last. */
     for (size_t skip = 0;; skip++) {
-        enum fc_err err = fc_feed_owners_find(&heartbeats->owners, fc_replica_ledger(replica),
-                                              &key.public_key, skip, &owner);
+        enum fc_err err =
+            fc_feed_owners_find(fc_replica_ledger(replica), &key.public_key, skip, &owner);
         if (err == FC_OK && is_due(replica, &owner, now_ms))
             err = sign_heartbeat(heartbeats, &owner.id, name, now_ms);
         if (err != FC_OK)

@@ -14,9 +14,8 @@ enum { FC_HEARTBEATS_KEYS = 16 }; /* the number of keys that one run checks */
 struct fc_heartbeats {
     struct fc_service *service;
     const struct fc_log *log;
-    char **names;                 /* key names at the start of this round */
-    size_t count, next;           /* the number of names, and the index of the next to check */
-    struct fc_feed_owners owners; /* finds the participants that use a feed key */
+    char **names;       /* key names at the start of this round */
+    size_t count, next; /* the number of names, and the index of the next to check */
 };
 
 void fc_heartbeats_finish(struct fc_heartbeats *heartbeats);

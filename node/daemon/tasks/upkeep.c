@@ -65,8 +65,7 @@ static bool find_operator(struct fc_upkeep *upkeep, struct fc_keyfile *key,
     if (fc_home_key_path(upkeep->service->home, "feed", upkeep->config->operator_name, &path) ==
             FC_OK &&
         fc_keyfile_open(path, fc_span(NULL, 0), key) == FC_OK) {
-        struct fc_feed_owners *owners = &upkeep->beating.owners;
-        found = fc_feed_owners_find(owners, ledger, &key->public_key, 0, owner) == FC_OK;
+        found = fc_feed_owners_find(ledger, &key->public_key, 0, owner) == FC_OK;
         if (!found) {
             fc_keyfile_wipe(key);
         }

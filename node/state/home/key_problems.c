@@ -8,6 +8,7 @@
 #include "node/state/home/key_traces.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/ledger/imposed.h"
+#include "store/core/ledger/key_holders.h"
 #include "store/util/sorted.h"
 
 static const struct {
@@ -70,23 +71,18 @@ static int compare_indexes(const void *a, const void *b)
  * precedence over one that used it before. */
 static void find_owners(const struct fc_ledger *ledger, struct local_key *keys, size_t count)
 {
-    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        if (held->record.type != FC_RECORD_CERTIFICATE)
-            continue;
-        struct local_key *local =
-            bsearch(&held->certificate.feed_key, keys, count, sizeof *keys, fc_compare_keys);
+    for (struct local_key *local = keys; local < keys + count; local++) {
         struct fc_participant owner;
-        if (!local || local->current ||
-            fc_ledger_participant(ledger, &held->certificate.participant, &owner) != FC_OK ||
-            owner.revocation)
-            continue;
-
-        const struct fc_key *current = &owner.certificate->certificate.feed_key;
-        local->owner = owner;
-        local->current = fc_key_eq(current, &local->key);
-        local->current_key_is_here =
-            bsearch(current, keys, count, sizeof *keys, fc_compare_keys) != NULL;
+        for (size_t cursor = 0;
+             !local->current && fc_ledger_next_key_holder(ledger, &local->key, &cursor, &owner);) {
+            if (owner.revocation)
+                continue;
+            const struct fc_key *current = &owner.certificate->certificate.feed_key;
+            local->owner = owner;
+            local->current = fc_key_eq(current, &local->key);
+            local->current_key_is_here =
+                bsearch(current, keys, count, sizeof *keys, fc_compare_keys) != NULL;
+        }
     }
 }
 
@@ -187,17 +183,15 @@ static enum fc_err visit_missing(const struct fc_home *home, const struct fc_led
                                  void *ctx)
 {
     struct fc_key_trace *traces = NULL;
-    struct fc_feed_owners owners = {0};
     size_t trace_count = 0;
     const enum fc_err err = fc_key_traces_list(home, &traces, &trace_count);
     for (size_t i = 0; i < trace_count && err == FC_OK; i++) {
         struct fc_participant owner;
         if (is_gone(home, keys, count, &traces[i]) &&
-            fc_feed_owners_find(&owners, ledger, &traces[i].key, 0, &owner) == FC_OK)
+            fc_feed_owners_find(ledger, &traces[i].key, 0, &owner) == FC_OK)
             visit(ctx, &(struct fc_key_problem){FC_KEY_REASON_MISSING, traces[i].name, owner.id,
                                                 owner.certificate->certificate.name});
     }
-    fc_feed_owners_finish(&owners);
     free(traces);
     return err;
 }

@@ -7,23 +7,15 @@
 #include "node/control/rpc/call.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/key_set.h"
+#include "node/state/home/local_members.h"
 
 struct survey {
     const struct fc_group_context *context;
     struct fc_roster roster; /* who may read now */
-    struct fc_buf providers; /* of struct fc_hash */
     struct fc_key_set feed_keys;
     fc_unattended_visitor *visit;
     void *ctx;
 };
-
-static enum fc_err add_provider(void *ctx, const struct fc_hash *participant,
-                                const struct fc_entry *entry)
-{
-    (void)entry;
-    fc_buf_append(ctx, participant, sizeof *participant);
-    return fc_buf_check(ctx);
-}
 
 /* Counts the groups whose readers have changed, or that were encrypted for a reading key that the
  * provider has since replaced. The index's members are the key hashes of the groups' entries. */
@@ -63,7 +55,7 @@ static enum fc_err check_provider(struct survey *survey, const struct fc_hash *p
 
     const bool has_a_key_here = key || can_decrypt;
     const bool can_update = can_sign && can_decrypt;
-    if (err == FC_OK && has_a_key_here && !can_update) {
+    if (err == FC_OK && owner.has_index && has_a_key_here && !can_update) {
         err = count_stale(survey, &owner, &stale_count);
         struct fc_unattended_groups groups = {participant, certificate->name,
                                               FC_UNATTENDED_NO_READING_KEY, stale_count};
@@ -86,13 +78,16 @@ enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
                                        .now_ms = context->now_ms},
                             .visit = visit,
                             .ctx = ctx};
-    /* Collect the providers, which are the participants whose feeds have an index of groups. */
-    enum fc_err err = fc_group_indexes_each(context->replica, add_provider, &survey.providers);
-    if (err == FC_OK && survey.providers.len > 0)
-        err = fc_key_set_load(context->home, FC_KEY_FEED, &survey.feed_keys);
-    for (size_t at = 0; at < survey.providers.len && err == FC_OK; at += sizeof(struct fc_hash))
-        err = check_provider(&survey, (const void *)(survey.providers.data + at));
-    fc_buf_finish(&survey.providers);
+    const struct fc_ledger *ledger = fc_replica_ledger(context->replica);
+    struct fc_local_members members = {0};
+    enum fc_err err = fc_key_set_load(context->home, FC_KEY_FEED, &survey.feed_keys);
+    if (err == FC_OK)
+        err = fc_local_members_add(&members, ledger, &survey.feed_keys);
+    if (err == FC_OK)
+        err = fc_local_members_add_readers(&members, ledger, context->home);
+    for (size_t i = 0; i < members.count && err == FC_OK; i++)
+        err = check_provider(&survey, &members.list[i].id);
+    free(members.list);
     free(survey.feed_keys.list);
     fc_roster_finish(&survey.roster);
     return err;

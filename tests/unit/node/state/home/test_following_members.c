@@ -67,35 +67,32 @@ static void admissions_do_not_copy_the_ledger(void **state)
     fc_readers_destroy(readers);
 }
 
-static bool owns(struct fc_feed_owners *owners, const struct fc_test_party *member,
-                 const struct fc_key *key)
+static bool owns(const struct fc_test_party *member, const struct fc_key *key)
 {
     struct fc_participant found;
     const struct fc_ledger *ledger = fc_replica_ledger(node.replica);
-    assert_int_equal(fc_feed_owners_find(owners, ledger, key, 1, &found), FC_E_MISSING);
-    return fc_feed_owners_find(owners, ledger, key, 0, &found) == FC_OK &&
+    assert_int_equal(fc_feed_owners_find(ledger, key, 1, &found), FC_E_MISSING);
+    return fc_feed_owners_find(ledger, key, 0, &found) == FC_OK &&
            fc_hash_eq(&found.id, &member->id);
 }
 
 static void owners_follow_admissions_renewals_and_recoveries(void **state)
 {
     (void)state;
-    struct fc_feed_owners owners = {0};
     for (struct fc_test_party *member = members + 1; member < members + MEMBERS; member++) {
         const struct fc_key first_key = member->feed.pub;
-        assert_false(owns(&owners, member, &first_key));
+        assert_false(owns(member, &first_key));
         for (uint64_t g = 1; g <= 2; g++) {
             member->certificate.g = g;
             fc_test_certify(member, &fed);
             assert_ok(fc_test_add(&node, &member->certificate_record));
-            assert_true(owns(&owners, member, &first_key));
+            assert_true(owns(member, &first_key));
         }
         fc_test_recover(member, 1, 0);
         assert_ok(fc_test_add(&node, &member->certificate_record));
-        assert_true(owns(&owners, member, &member->feed.pub));
-        assert_false(owns(&owners, member, &first_key));
+        assert_true(owns(member, &member->feed.pub));
+        assert_false(owns(member, &first_key));
     }
-    fc_feed_owners_finish(&owners);
 }
 
 static enum fc_err append_holder(void *ids, const struct fc_hash *id, const struct fc_entry *entry)
