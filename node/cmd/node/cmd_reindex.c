@@ -35,7 +35,7 @@ static enum fc_err ask(struct fc_client *client, bool *more, struct fc_index_pro
         err = fc_client_status(client, &status);
     if (err == FC_OK && !status.index_ready) {
         *more = true;
-        *at = (struct fc_index_progress){status.indexed, status.digest.entries};
+        *at = (struct fc_index_progress){.done = status.indexed, .total = status.digest.entries};
     }
     return err;
 }

@@ -88,6 +88,23 @@ static void log_after_batch(struct fc_indexing *indexing, uint64_t now_us)
     }
 }
 
+/* Measures the rate of an offline rebuild, from which clients are told when to return. */
+static void measure_rate(struct fc_indexing *indexing, uint64_t now_us)
+{
+    struct fc_index_progress progress;
+    if (is_searchable(indexing) ||
+        fc_replica_index_progress(indexing->replica, &progress) != FC_OK) {
+        indexing->timed_from_us = 0;
+    } else if (indexing->timed_from_us == 0 || progress.done <= indexing->timed_from_entries) {
+        indexing->timed_from_us = now_us;
+        indexing->timed_from_entries = progress.done;
+    } else {
+        const uint64_t entries = progress.done - indexing->timed_from_entries;
+        const uint64_t rate = entries * 1000000 / (now_us - indexing->timed_from_us + 1);
+        fc_replica_note_index_rate(indexing->replica, rate > 0 ? (uint32_t)rate : 1);
+    }
+}
+
 static bool has_time(void *ctx)
 {
     const uint64_t *until_us = ctx;
@@ -141,6 +158,7 @@ enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool 
     /* Leave a gap, so that a command that sends several requests in a row does not have to wait for
      * a batch before each of them. */
     indexing->next_us = end_us + PAUSE_US;
+    measure_rate(indexing, end_us);
     log_after_batch(indexing, end_us);
     return FC_OK;
 }

@@ -20,7 +20,9 @@ struct fc_indexing { /* set `replica` and `log`, and zero the rest */
     uint64_t arrivals, arrival_us;
     uint64_t logged_us; /* when progress was last logged; 0 between rebuilds */
     uint64_t next_us;   /* earliest time of the next batch */
-    bool is_offline;    /* the rebuild that was last logged is an offline one */
+    /* When the first batch of an offline rebuild ended, or 0, and the entries indexed by then. */
+    uint64_t timed_from_us, timed_from_entries;
+    bool is_offline; /* the rebuild that was last logged is an offline one */
 };
 
 /* Returns when the next batch is due, or UINT64_MAX if no rebuild is needed or under way. */

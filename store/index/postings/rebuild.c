@@ -154,15 +154,23 @@ bool fc_replica_index_has_numbered(struct fc_replica *replica, uint32_t count)
 static enum fc_err progress_of(struct fc_replica *replica, const struct fc_index *index,
                                struct fc_index_progress *at)
 {
+    enum { USUAL_RATE = 10000 }; /* until one is measured */
     struct fc_digest digest;
     enum fc_err err = fc_replica_digest(replica, &digest);
-    *at = (struct fc_index_progress){0};
+    *at = (struct fc_index_progress){.seconds_left = 1};
     if (err != FC_OK || !index)
         return err;
     uint64_t numbered = index->stale ? 0 : index->next_doc;
     at->total = digest.entries;
     at->done = (!index->stale && !index->filling) || numbered > at->total ? at->total : numbered;
+    at->seconds_left =
+        1 + (at->total - at->done) / (replica->index_rate ? replica->index_rate : USUAL_RATE);
     return err;
+}
+
+void fc_replica_note_index_rate(struct fc_replica *replica, uint32_t entries_per_s)
+{
+    replica->index_rate = entries_per_s;
 }
 
 enum fc_err fc_replica_index_progress(struct fc_replica *replica, struct fc_index_progress *at)

@@ -27,8 +27,12 @@ FC_MUST_USE enum fc_err fc_replica_index_discard(struct fc_replica *replica);
 bool fc_replica_index_has_numbered(struct fc_replica *replica, uint32_t count);
 
 struct fc_index_progress {
-    uint64_t done, total; /* approximate numbers of entries */
+    uint64_t done, total;  /* approximate numbers of entries */
+    uint64_t seconds_left; /* at the rate so far; at least 1 */
 };
+
+/* Records how many entries a second the rebuild indexes. The store has no clock of its own. */
+void fc_replica_note_index_rate(struct fc_replica *replica, uint32_t entries_per_s);
 
 FC_MUST_USE enum fc_err fc_replica_index_progress(struct fc_replica *replica,
                                                   struct fc_index_progress *at);
