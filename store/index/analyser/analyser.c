@@ -2,7 +2,9 @@
 #include <string.h>
 
 #include "store/index/analyser/analyser.h"
+#include "store/index/analyser/hyphenated.h"
 #include "store/index/analyser/identifier_terms.h"
+#include "store/index/analyser/quantity_terms.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/model/description/document.h"
 #include "store/util/ascii.h"
@@ -59,8 +61,10 @@ static void hand_on(struct fc_analyser *analyser, enum fc_document_tier tier, in
 }
 
 /* The same of a word that was just read; as much is copied as it might have. */
-static void hand_on_word(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
-                         const struct fc_word *word)
+__attribute__((always_inline)) static inline void hand_on_word(struct fc_analyser *analyser,
+                                                               enum fc_document_tier tier,
+                                                               int language,
+                                                               const struct fc_word *word)
 {
     enum { HEAD = 3, MOST = HEAD + FC_WORD_BYTES_MAX };
     struct fc_buf *words = &analyser->words;
@@ -171,15 +175,52 @@ static void prefetch_pairs(int language, const struct fc_word *words, size_t cou
     }
 }
 
+static inline void take_word(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                             const struct fc_word *word)
+{
+    if (analyser->apart)
+        hand_on_word(analyser, tier, language, word);
+    else
+        add_word(analyser, tier, language, fc_span(word->text, word->len));
+}
+
+struct hyphenated {           /* positions in a text */
+    size_t first_at;          /* of the first word that is hyphenated to the last one */
+    size_t last_at, last_end; /* of the last word; both 0 before the first */
+};
+
+/* Joins a word to the one before its hyphen, and to all that are hyphenated before that. */
+static void add_joined(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                       struct fc_span text, const struct fc_word *word, struct hyphenated *chain)
+{
+    struct fc_word joined;
+    if (chain->last_end == 0 || !fc_is_hyphen_between(text, chain->last_end, word->at)) {
+        chain->first_at = word->at;
+    } else {
+        if (!are_too_many(analyser) &&
+            fc_words_join(fc_span(text.data + chain->last_at, word->end - chain->last_at), &joined))
+            take_word(analyser, tier, language, &joined);
+        const size_t len = word->end - chain->first_at;
+        if (chain->first_at < chain->last_at && len <= 2 * FC_WORD_BYTES_MAX &&
+            !are_too_many(analyser) &&
+            fc_words_join(fc_span(text.data + chain->first_at, len), &joined))
+            take_word(analyser, tier, language, &joined);
+    }
+    chain->last_at = word->at;
+    chain->last_end = word->end;
+}
+
 static void add_words(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
                       struct fc_span text)
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word words[WORD_BATCH];
     struct neighbours before = {0};
-    bool paired = language >= 0 && tier != FC_TIER_DETAIL;
+    struct hyphenated chain = {0};
+    const bool is_tagged = language >= FC_LANGUAGE_TAGGED;
+    bool paired = language >= 0 && !is_tagged && tier != FC_TIER_DETAIL;
     /* A publisher's name in French does not make the entry French. */
-    if (language >= 0 && tier != FC_TIER_PROVIDER && tier != FC_TIER_DETAIL)
+    if (paired && tier != FC_TIER_PROVIDER)
         analyser->languages |= 1u << language;
     for (size_t count = WORD_BATCH; count == WORD_BATCH && !are_too_many(analyser);) {
         for (count = 0; count < WORD_BATCH && fc_word_next(&reader, &words[count]);)
@@ -187,10 +228,9 @@ static void add_words(struct fc_analyser *analyser, enum fc_document_tier tier, 
         if (paired)
             prefetch_pairs(language, words, count, before.last);
         for (size_t i = 0; i < count && !are_too_many(analyser); i++) {
-            if (analyser->apart)
-                hand_on_word(analyser, tier, language, &words[i]);
-            else
-                add_word(analyser, tier, language, fc_span(words[i].text, words[i].len));
+            take_word(analyser, tier, language, &words[i]);
+            if (language >= 0)
+                add_joined(analyser, tier, language, text, &words[i], &chain);
             if (paired)
                 add_pairs(analyser, tier, language, &words[i], &before);
         }
@@ -240,7 +280,7 @@ static void add_in_language(struct fc_analyser *analyser, enum fc_document_tier 
 {
     size_t lead = tier == FC_TIER_TEXT ? lead_length(text) : text.len;
     add_words(analyser, tier, language, fc_span(text.data, lead));
-    if (lead < text.len)
+    if (lead < text.len && language < FC_LANGUAGE_TAGGED)
         add_words(analyser, FC_TIER_DETAIL, language, fc_span(text.data + lead, text.len - lead));
     if (tier == FC_TIER_NAME)
         add_parts(analyser, tier, language, text);
@@ -248,14 +288,20 @@ static void add_in_language(struct fc_analyser *analyser, enum fc_document_tier 
 
 /* -- texts whose language is not said ---------------------------------------------------------- */
 
+enum {
+    UNSAID = -2,
+    OTHER_LANGUAGES = 31
+}; /* no language tag; the bit of those without a stemmer */
+
 struct unsaid {
     enum fc_document_tier tier;
+    int language;
     size_t len;
 };
 
-static void put_off(struct fc_analyser *analyser, const struct fc_document_text *text)
+static void put_off(struct fc_analyser *analyser, const struct fc_document_text *text, int language)
 {
-    const struct unsaid unsaid = {text->tier, text->text.len};
+    const struct unsaid unsaid = {text->tier, language, text->text.len};
     uint8_t *to = fc_buf_extend(&analyser->unsaid, sizeof unsaid + unsaid.len);
     if (!to)
         return;
@@ -274,19 +320,45 @@ static bool next_unsaid(struct fc_span *rest, struct unsaid *unsaid, struct fc_s
     return true;
 }
 
-/* Once all of them are known: a name alone says little. */
-static void add_unsaid(struct fc_analyser *analyser)
+/* Once all of them are known: a name alone says little. Returns their language. */
+static int add_unsaid(struct fc_analyser *analyser)
 {
     struct fc_language_guess guess = {0};
     struct fc_span rest = fc_buf_span(&analyser->unsaid), text;
     struct unsaid unsaid;
     while (next_unsaid(&rest, &unsaid, &text))
-        if (unsaid.tier != FC_TIER_PROVIDER)
+        if (unsaid.language == UNSAID && unsaid.tier != FC_TIER_PROVIDER)
             fc_language_guess_add(&guess, text);
     int language = fc_language_guess_end(&guess);
     rest = fc_buf_span(&analyser->unsaid);
     while (next_unsaid(&rest, &unsaid, &text))
-        add_in_language(analyser, unsaid.tier, language, text);
+        if (unsaid.language == UNSAID)
+            add_in_language(analyser, unsaid.tier, language, text);
+    return language;
+}
+
+static bool is_multilingual(const struct fc_analyser *analyser)
+{
+    return __builtin_popcount(analyser->declared) > 1;
+}
+
+/* A guess is unreliable among several languages, so an untagged text also counts as being in the
+ * language of the first tagged one. The detail tier gets no tagged terms. */
+static void add_tagged(struct fc_analyser *analyser, int guessed)
+{
+    struct fc_span rest = fc_buf_span(&analyser->unsaid), text;
+    struct unsaid unsaid;
+    int first = -1;
+    while (first < 0 && next_unsaid(&rest, &unsaid, &text))
+        first = unsaid.language;
+    for (rest = fc_buf_span(&analyser->unsaid); next_unsaid(&rest, &unsaid, &text);) {
+        const int language = unsaid.language == UNSAID ? guessed : unsaid.language;
+        if (unsaid.tier == FC_TIER_DETAIL || language < 0)
+            continue;
+        add_in_language(analyser, unsaid.tier, FC_LANGUAGE_TAGGED + language, text);
+        if (unsaid.language == UNSAID && first >= 0 && first != guessed)
+            add_in_language(analyser, unsaid.tier, FC_LANGUAGE_TAGGED + first, text);
+    }
 }
 
 static void add_languages(struct fc_analyser *analyser)
@@ -295,6 +367,9 @@ static void add_languages(struct fc_analyser *analyser)
         const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + __builtin_ctz(left))};
         add_item(analyser, FC_TIER_TEXT, fc_span(term, sizeof term));
     }
+    if (is_multilingual(analyser))
+        add_item(analyser, FC_TIER_TEXT,
+                 fc_span((const uint8_t[]){FC_TERM_LANGUAGE, FC_TERM_MULTILINGUAL}, 2));
 }
 
 /* -- texts ------------------------------------------------------------------------------------- */
@@ -306,11 +381,14 @@ struct context {
 
 static void add_prose(const struct context *context, const struct fc_document_text *text)
 {
-    const char *language = text->language ? text->language : context->document->language;
-    if (language)
-        add_in_language(context->analyser, text->tier, fc_stem_language(language), text->text);
-    else
-        put_off(context->analyser, text);
+    const char *tag = text->language ? text->language : context->document->language;
+    const int language = tag ? fc_stem_language(tag) : UNSAID;
+    if (tag)
+        add_in_language(context->analyser, text->tier, language, text->text);
+    if (tag && text->tier != FC_TIER_DETAIL)
+        context->analyser->declared |= 1u << (language < 0 ? OTHER_LANGUAGES : language);
+    if (!tag || text->tier != FC_TIER_DETAIL)
+        put_off(context->analyser, text, language);
     if (text->tier == FC_TIER_PROVIDER && memchr(text->text.data, ':', text->text.len))
         add_parts(context->analyser, text->tier, -1, text->text);
 }
@@ -346,6 +424,18 @@ static void add_url(struct fc_analyser *analyser, struct fc_span url)
     }
 }
 
+struct tier_context {
+    struct fc_analyser *analyser;
+    enum fc_document_tier tier;
+};
+
+static void add_quantity(void *ctx, struct fc_span term)
+{
+    const struct tier_context *to = ctx;
+    if (!are_too_many(to->analyser))
+        add_item(to->analyser, (uint8_t)to->tier, term);
+}
+
 /* URLs in descriptions and details are no words of the text's language. */
 static void add_text(void *ctx, const struct fc_document_text *text)
 {
@@ -353,6 +443,8 @@ static void add_text(void *ctx, const struct fc_document_text *text)
     struct fc_document_text part = *text;
     struct fc_span rest = text->text, url;
     bool prose = text->tier == FC_TIER_TEXT || text->tier == FC_TIER_DETAIL;
+    fc_quantity_terms_each(text->text, add_quantity,
+                           &(struct tier_context){context->analyser, text->tier});
     while (prose && (url = first_url(rest)).len > 0) {
         part.text = fc_span(rest.data, (size_t)(url.data - rest.data));
         add_prose(context, &part);
@@ -505,7 +597,7 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
     if (analyser->table.cap > SLOTS_KEPT)
         fc_hash_table_finish(&analyser->table);
     fc_hash_table_clear(&analyser->table);
-    analyser->term_count = analyser->word_count = analyser->languages = 0;
+    analyser->term_count = analyser->word_count = analyser->languages = analyser->declared = 0;
     fc_buf_clear(&analyser->terms);
     fc_buf_clear(&analyser->words);
     fc_buf_clear(&analyser->unsaid);
@@ -515,8 +607,9 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
                                                             &document, add_text, &context)
                                  : FC_E_JSON;
     fc_identifier_terms_add(&analyser->terms, entry, plain, err == FC_OK ? &document : NULL);
+    int guessed = -1;
     if (err == FC_OK) {
-        add_unsaid(analyser);
+        guessed = add_unsaid(analyser);
         add_languages(analyser);
         add_document(analyser, &document, &head);
         add_places(analyser, &document, entry->key);
@@ -526,6 +619,8 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
     if (err == FC_E_NOMEM || analyser->terms.failed || analyser->unsaid.failed)
         return FC_E_NOMEM;
     add_key(analyser, entry->key);
+    if (err == FC_OK && is_multilingual(analyser))
+        add_tagged(analyser, guessed);
     if (are_too_many(analyser))
         add_item(analyser, FC_TIER_TEXT,
                  fc_span((const uint8_t[]){FC_TERM_LANGUAGE, FC_TERM_TRUNCATED}, 2));

@@ -35,7 +35,7 @@ struct fc_facet_values { /* a zeroed struct is an empty cache */
 /* An "equal term" lets a search match a complete value exactly. It is the byte FC_TERM_EQUAL and 16
  * bytes of a cryptographic hash. The same providers occur in many entries, so their equal terms are
  * cached. */
-enum { FC_INDEX_EQUAL_BYTES = 17, FC_EQUAL_TERM_SLOTS = 128, FC_EQUAL_INPUT_BYTES = 174 };
+enum { FC_INDEX_EQUAL_BYTES = 17, FC_EQUAL_TERM_SLOTS = 1024, FC_EQUAL_INPUT_BYTES = 174 };
 
 struct fc_equal_terms { /* a zeroed struct is an empty cache */
     struct fc_equal_term {
@@ -51,8 +51,8 @@ struct fc_analyser {
     struct fc_buf terms; /* the entry's terms, encoded as terms.h describes */
     struct fc_buf words; /* its unstemmed words; only fc_analyse_apart fills this */
     struct fc_buf plain; /* its decompressed content */
-    /* Collects the entry's texts that have no language tag. They are analysed once their language
-     * has been guessed. */
+    /* Collects the entry's texts. Those without a language tag are analysed once their language has
+     * been guessed. If the others have several languages, all are read again for tagged terms. */
     struct fc_buf unsaid;
     /* Detects duplicate terms. It maps a term's hash to the term's offset in `terms`. */
     struct fc_hash_table table;
@@ -61,6 +61,7 @@ struct fc_analyser {
     uint32_t stamp;
     uint32_t term_count, word_count; /* both count towards FC_INDEX_TERMS_MAX */
     uint32_t languages;              /* of the entry's texts: a bit for each fc_stem language */
+    uint32_t declared;               /* the same, only for language tags but in any tier */
     /* Set during fc_analyse_apart: words then go unstemmed into `words` instead of `terms`. */
     bool apart;
 
@@ -119,10 +120,13 @@ enum fc_term {
     FC_TERM_NOBODY = 3,   /* an offer that names no provider */
     FC_TERM_LANGUAGE = 4, /* has texts in the language whose fc_stem number follows */
     FC_TERM_PAIR = 5,     /* two neighbouring words (store/index/thesaurus/pairs.h) */
+    FC_TERM_QUANTITY = 6, /* a number and the word after it (quantity_terms.h) */
+    FC_TERM_TAGGED = 7,   /* a stem with its language (word_terms.h) */
 };
 
-/* FC_TERM_LANGUAGE followed by this byte marks an entry of which only some words are indexed. */
-enum { FC_TERM_TRUNCATED = 0xff };
+/* FC_TERM_LANGUAGE followed by one of these bytes marks an entry that has FC_TERM_TAGGED terms, or
+ * one of which only some words are indexed. */
+enum { FC_TERM_MULTILINGUAL = 0xfe, FC_TERM_TRUNCATED = 0xff };
 
 enum {
     /* The greatest length of an FC_TERM_PLACE term, which is a hash and optionally a country
@@ -134,7 +138,7 @@ enum {
 
 static inline bool fc_term_is_word(struct fc_span term)
 {
-    return term.data[0] > FC_TERM_PAIR;
+    return term.data[0] > FC_TERM_TAGGED;
 }
 
 /* Makes the FC_TERM_PAIR term from the 56-bit hash of two neighbouring words. */

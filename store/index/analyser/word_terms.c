@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/index/analyser/analyser.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/util/quick_hash.h"
 
@@ -18,8 +19,8 @@ static size_t append_term(struct fc_word_terms *out, size_t count, struct fc_spa
     return count + 1;
 }
 
-size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span word,
-                     struct fc_word_terms *out)
+static size_t derive_terms(struct fc_stemmer *stemmer, int language, struct fc_span word,
+                           struct fc_word_terms *out)
 {
     struct fc_span parts[FC_COMPOUND_PARTS_MAX];
     /* fc_small_word returns a bit for each language in which the word is a stop word. */
@@ -41,8 +42,44 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
     return count;
 }
 
+size_t fc_tagged_term(int language, struct fc_span stem, char out[FC_WORD_BYTES_MAX])
+{
+    enum { HEAD = 2 };
+    const size_t len = stem.len < FC_WORD_BYTES_MAX - HEAD ? stem.len : FC_WORD_BYTES_MAX - HEAD;
+    out[0] = FC_TERM_TAGGED;
+    out[1] = (char)(1 + language);
+    memcpy(out + HEAD, stem.data, len);
+    return HEAD + len;
+}
+
+static bool is_part(const struct fc_word_terms *terms, size_t i)
+{
+    const char last = terms->text[i][terms->len[i] - 1];
+    return last == FC_TERM_PART || last == FC_TERM_END;
+}
+
+size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span word,
+                     struct fc_word_terms *out)
+{
+    if (language < FC_LANGUAGE_TAGGED)
+        return derive_terms(stemmer, language, word, out);
+    struct fc_word_terms plain;
+    size_t count = 0;
+    language -= FC_LANGUAGE_TAGGED;
+    const size_t plain_count = derive_terms(stemmer, language, word, &plain);
+    if (plain_count == 0 || is_part(&plain, 0)) /* the word is its own stem */
+        out->len[count++] = (uint8_t)fc_tagged_term(language, word, out->text[0]);
+    for (size_t i = 0; i < plain_count; i++, count++) {
+        const struct fc_span stem = fc_span(plain.text[i], plain.len[i] - is_part(&plain, i));
+        out->len[count] = (uint8_t)fc_tagged_term(language, stem, out->text[count]);
+    }
+    return count;
+}
+
 uint32_t fc_word_terms_max(int language, size_t len)
 {
+    if (language >= FC_LANGUAGE_TAGGED)
+        language -= FC_LANGUAGE_TAGGED;
     return len >= FC_COMPOUND_BYTES_MIN && fc_language_forms_compounds(language) ? FC_WORD_TERMS_MAX
                                                                                  : 1;
 }

@@ -19,6 +19,15 @@ enum { FC_TERM_END = 2 };
 /* Appended to a word of a URL inside a text, which is found as typed but not as a synonym. */
 enum { FC_TERM_IN_URL = 3 };
 
+/* A translation must match only text in its own language. For an entry in one language, the index
+ * records just that language. An entry in several also gets a *tagged* term for each stem, which
+ * names the language of the text. Add this constant to a language to get a word's tagged terms
+ * instead of its usual ones. */
+enum { FC_LANGUAGE_TAGGED = 64 };
+
+/* Writes the tagged term for a stem, or for a stop word itself, and returns its length. */
+size_t fc_tagged_term(int language, struct fc_span stem, char out[FC_WORD_BYTES_MAX]);
+
 enum { FC_WORD_TERMS_MAX = 1 + FC_COMPOUND_PARTS_MAX };
 
 struct fc_word_terms {
