@@ -307,6 +307,18 @@ enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc, struct fc_index
     return FC_OK;
 }
 
+enum fc_err fc_index_doc_name(struct fc_span row, uint32_t doc, struct fc_span *name, bool *written)
+{
+    if (row.len != FC_DOC_PAGE_BYTES && !is_sparse(row))
+        return FC_E_CORRUPT;
+    const uint8_t *slot = slot_of(row, doc);
+    if (!slot || fc_get_be32(slot) == 0)
+        return FC_E_MISSING;
+    *name = fc_span(slot + SLOT_NAME, slot[SLOT_NAME - 1] & (uint8_t)~SLOT_WRITTEN);
+    *written = slot[SLOT_NAME - 1] & SLOT_WRITTEN;
+    return name->len > FC_INDEX_NAME_BYTES ? FC_E_CORRUPT : FC_OK;
+}
+
 void fc_index_doc_prefetch(struct fc_span row, uint32_t doc)
 {
     enum { LINE_BYTES = 64 };

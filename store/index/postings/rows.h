@@ -155,6 +155,9 @@ struct fc_index_key fc_index_key_page(uint32_t doc);
  * slot is empty, or FC_E_CORRUPT. */
 FC_MUST_USE enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc,
                                            struct fc_index_doc *out);
+/* The same for the members `name` and `written` alone. */
+FC_MUST_USE enum fc_err fc_index_doc_name(struct fc_span row, uint32_t doc, struct fc_span *name,
+                                          bool *written);
 void fc_index_doc_prefetch(struct fc_span row, uint32_t doc);
 
 FC_MUST_USE enum fc_err fc_index_doc_get(struct fc_txn *txn, uint32_t doc,

@@ -5,10 +5,7 @@
 
 #include "store/util/bytes.h"
 
-enum {
-    FC_COLLATED_BYTES_MAX = 255,   /* how much of a text is compared; the rest is ignored */
-    FC_COLLATION_ORDER_BYTES = 16, /* the size of a collation's name, including its NUL */
-};
+enum { FC_COLLATED_BYTES_MAX = 255 }; /* how much of a text is compared; the rest is ignored */
 
 struct fc_collation; /* not thread-safe */
 
@@ -18,12 +15,10 @@ struct fc_collation; /* not thread-safe */
 FC_MUST_USE enum fc_err fc_collation_create(const char *language, struct fc_collation **collation);
 void fc_collation_destroy(struct fc_collation *collation); /* NULL is fine */
 
-/* Returns the name of the rules in use, which is valid until the collation is destroyed. Two
- * languages whose collations have the same name sort alike. */
-const char *fc_collation_name(const struct fc_collation *collation);
+/* Makes comparisons faster, which pays from a few thousand on. Fails with FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_collation_prepare(struct fc_collation *collation);
 
-/* Appends a sort key: bytes that compare like the texts. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_collation_append_sort_key(const struct fc_collation *collation,
-                                                     struct fc_span text, struct fc_buf *key);
+/* Compares two texts, like strcmp. */
+int fc_collation_compare(const struct fc_collation *collation, struct fc_span a, struct fc_span b);
 
 #endif

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "store/index/thesaurus/concepts.h"
+#include "store/util/ascii.h"
 #include "store/util/text.h"
 
 enum { CANDIDATES_MAX = 8 };
@@ -267,9 +268,52 @@ static void drop_false_stop_word(struct analysis *analysis, size_t at)
     analysis->stop_languages[at] = 0;
 }
 
-/* Marks the stop words of the languages that score at least 3/4 of the best. If the query has no
- * other words, none is marked. */
-static void mark_stop_words(struct analysis *analysis)
+enum fc_word_case fc_word_case_of(struct fc_span text)
+{
+    if (text.len == 0 || !fc_ascii_upper(text.data[0]))
+        return FC_CASE_LOWER;
+    return text.len > 1 && fc_span_is_made_of(text, FC_ASCII_UPPER) ? FC_CASE_UPPER
+                                                                    : FC_CASE_CAPITALISED;
+}
+
+/* Whether its capitals set the word apart from the others: "IT services", "parking in Most". */
+static bool is_written_as_name(const struct analysis *analysis, size_t at)
+{
+    const struct fc_expansion_word *word = &analysis->words[at];
+    bool has_lower = false, are_all_upper = true;
+    for (size_t i = 0; i < analysis->count; i++) {
+        has_lower |= analysis->words[i].written == FC_CASE_LOWER;
+        are_all_upper &= analysis->words[i].written == FC_CASE_UPPER;
+    }
+    if (word->written == FC_CASE_UPPER)
+        return !are_all_upper;
+    if (word->written == FC_CASE_LOWER || at == 0)
+        return false;
+    return at + 1 == analysis->count || (has_lower && word->word.len > 1);
+}
+
+/* Whether the other words speak for a language that has this stop word, against the user's own.
+ * Without a sign of Portuguese, "nas" is a product. A tie is enough for an unknown word between two
+ * others, as in "metro di Roma". */
+static bool is_stop_word_supported(const struct analysis *analysis, size_t at, int own_language)
+{
+    const struct fc_word *word = &analysis->words[at].word;
+    struct fc_language_guess others = {0};
+    if (analysis->stop_languages[at] & 1U << own_language)
+        return true;
+    for (size_t i = 0; i < analysis->count; i++)
+        if (i != at)
+            fc_language_guess_count(&others, analysis->known[i]);
+    const uint32_t score = max_score(others.scores, analysis->stop_languages[at]);
+    const bool is_inner = at > 0 && at + 1 < analysis->count;
+    if (is_inner && !(fc_known_word(fc_span(word->text, word->len)).languages & 1U << own_language))
+        return score >= others.scores[own_language];
+    return score > others.scores[own_language];
+}
+
+/* Marks the stop words of the languages that score at least 3/4 of the best, unless they may be
+ * names. If the query has no other words, none is marked. */
+static void mark_stop_words(struct analysis *analysis, int own_language)
 {
     size_t stop_count = 0;
     for (size_t i = 0; i < analysis->count; i++) {
@@ -284,7 +328,9 @@ static void mark_stop_words(struct analysis *analysis)
     uint32_t best = best_score(analysis, all_languages);
     for (size_t i = 0; i < analysis->count; i++) {
         uint32_t score = best_score(analysis, analysis->stop_languages[i]);
-        analysis->words[i].is_stop_word = analysis->stop_languages[i] && 4 * score >= 3 * best;
+        analysis->words[i].is_stop_word = analysis->stop_languages[i] && 4 * score >= 3 * best &&
+                                          !is_written_as_name(analysis, i) &&
+                                          is_stop_word_supported(analysis, i, own_language);
         if (analysis->words[i].is_stop_word)
             stop_count++;
     }
@@ -455,13 +501,23 @@ static void find_other_concepts(const struct analysis *analysis, const struct se
         word->other_concepts[count++] = FC_CONCEPT_NONE;
 }
 
+static uint32_t languages_of(const struct segment *segment, uint16_t concept)
+{
+    for (size_t i = 0; i < segment->count; i++) {
+        const struct candidate *candidate = &segment->candidates[i];
+        if (candidate->concept == concept)
+            return candidate->exact ? candidate->exact : candidate->languages;
+    }
+    return 0;
+}
+
 void fc_expansion_find_concepts(struct fc_stemmer *stemmer, int reader_language,
                                 struct fc_expansion_word *words, size_t count)
 {
     struct analysis analysis = {.stemmer = stemmer, .words = words, .count = count};
     struct segment segments[FC_EXPANSION_WORDS_MAX];
     score_languages(&analysis, reader_language);
-    mark_stop_words(&analysis);
+    mark_stop_words(&analysis, reader_language >= 0 ? reader_language : fc_stem_language(NULL));
 
     for (size_t i = 0; i < count; i += segments[i].word_count) {
         segments[i] = (struct segment){.word_count = 1};
@@ -474,6 +530,7 @@ void fc_expansion_find_concepts(struct fc_stemmer *stemmer, int reader_language,
         uint16_t general = choose_concept(&analysis, segments, i, false);
         for (size_t k = 0; k < segments[i].word_count; k++) {
             words[i + k].concept = specific != FC_CONCEPT_NONE ? specific : general;
+            words[i + k].languages = languages_of(&segments[i], words[i + k].concept);
             words[i + k].broader =
                 specific != FC_CONCEPT_NONE ? general : (uint16_t)FC_CONCEPT_NONE;
             words[i + k].phrase_offset = (uint8_t)k;

@@ -17,11 +17,18 @@
 
 enum { FC_EXPANSION_WORDS_MAX = 64, FC_EXPANSION_OTHERS = 3 };
 
+enum fc_word_case { FC_CASE_LOWER, FC_CASE_CAPITALISED, FC_CASE_UPPER };
+
+/* How a word is written. Only ASCII letters count. */
+enum fc_word_case fc_word_case_of(struct fc_span text);
+
 /* A query word and its meanings. Each of the concepts may be FC_CONCEPT_NONE. */
 struct fc_expansion_word {
     struct fc_word word;
-    bool is_stop_word; /* it need not match */
-    uint16_t concept;  /* its meaning, if that is certain */
+    enum fc_word_case written;
+    bool is_stop_word;  /* it need not match */
+    uint16_t concept;   /* its meaning, if that is certain */
+    uint32_t languages; /* in which it has that meaning */
     /* If the word has both a specific and an ordinary meaning, `concept` is the specific one, and
      * this is the ordinary one. */
     uint16_t broader;
@@ -34,9 +41,10 @@ struct fc_expansion_word {
     uint8_t phrase_offset;
 };
 
-/* Analyses a query. The caller sets `word` in each element of `words`, and this function fills in
- * the other members. `reader_language` is the user's language, as a number from fc_stem_language,
- * or -1 if it is unknown. It is preferred if the words do not reveal their language. */
+/* Analyses a query. The caller sets `word` and `written` in each element of `words`, and this
+ * function fills in the other members. `reader_language` is the user's language, as a number from
+ * fc_stem_language, or -1 if it is unknown. It is preferred if the words do not reveal their
+ * language. */
 void fc_expansion_find_concepts(struct fc_stemmer *stemmer, int reader_language,
                                 struct fc_expansion_word *words, size_t count);
 

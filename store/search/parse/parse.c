@@ -388,8 +388,11 @@ static void loosen_phrases(struct parser *p, size_t at)
         struct fc_query_term *term = &p->query->terms[clause->first + i];
         if (term->match != FC_QUERY_PHRASE)
             continue;
+        struct fc_word_reader reader =
+            fc_word_reader(fc_span(p->query->text + term->at, term->len));
+        struct fc_word word;
         term->match = FC_QUERY_EXACT;
-        if (memchr(p->query->text + term->at, ' ', term->len))
+        if (fc_word_next(&reader, &word) && fc_word_next(&reader, &word))
             note(p, at, p->pos - at, FC_QUERY_NOTE_APART, NULL,
                  "next to OR, quoted words also match when they are not adjacent");
     }

@@ -130,14 +130,16 @@ enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc, struct fc_ru
 
 /* Parses a document that fc_run_content has read. Calls `each`, unless it is NULL, for each text in
  * it. */
-enum fc_err fc_run_text_read(const struct fc_run_text *text, struct fc_document *out,
+enum fc_err fc_run_text_read(struct fc_search_run *part, const struct fc_run_text *text,
+                             struct fc_document *out,
                              void (*each)(void *ctx, const struct fc_document_text *text),
                              void *ctx)
 {
     const struct fc_document_extras extras = {.supplement = fc_buf_span(&text->extras.supplement)};
     if (text->plain.len == 0)
         return FC_E_MISSING;
-    return fc_document_index_cached(NULL, fc_buf_span(&text->plain), &extras, out, each, ctx);
+    return fc_document_index_cached(&part->index->analyser->names, fc_buf_span(&text->plain),
+                                    &extras, out, each, ctx);
 }
 
 /* Returns the document's key in the hit cache. This is its commitment, the hash that identifies its

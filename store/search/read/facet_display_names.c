@@ -59,7 +59,7 @@ static enum fc_err sample_document(struct fc_search_run *run, uint32_t doc, enum
     struct fc_run_text text = {0};
     struct fc_document document = {0};
     enum fc_err err = fc_run_content(run, doc, &text);
-    bool is_parsed = err == FC_OK && fc_run_text_read(&text, &document, NULL, NULL) == FC_OK;
+    bool is_parsed = err == FC_OK && fc_run_text_read(run, &text, &document, NULL, NULL) == FC_OK;
     if (is_parsed && facet == FC_FACET_PROVIDER)
         add_provider_vote(value, &document, votes);
     else if (is_parsed && facet == FC_FACET_LABEL)

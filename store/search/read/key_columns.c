@@ -47,7 +47,7 @@ static fc_version *version_of(const struct filling *filling, uint32_t doc)
     return &filling->columns->chunks[doc / FC_DOCS_CHUNK]->versions[doc % FC_DOCS_CHUNK];
 }
 
-void fc_key_columns_finish(struct fc_key_columns *columns)
+static void clear_columns(struct fc_key_columns *columns)
 {
     for (size_t i = 0; i < columns->chunk_count; i++)
         free(columns->chunks[i]);
@@ -57,7 +57,7 @@ void fc_key_columns_finish(struct fc_key_columns *columns)
     *columns = (struct fc_key_columns){0};
 }
 
-void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *seen)
+static void drop_unused_chunks(struct fc_key_columns *columns, const struct fc_docs *seen)
 {
     for (uint32_t i = 0; i < columns->chunk_count; i++) {
         /* fc_docs_chunk returns the first chunk from `i` on that has any of the documents. */
@@ -349,4 +349,27 @@ enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_search
     }
     free(filling.docs);
     return err;
+}
+
+enum fc_err fc_key_columns_open(struct fc_search_run *run, struct fc_key_columns **out)
+{
+    if (!run->memory->keys)
+        run->memory->keys = calloc(1, sizeof *run->memory->keys);
+    struct fc_key_columns *columns = *out = run->memory->keys;
+    if (!columns)
+        return FC_E_NOMEM;
+    if (columns->epoch != run->index->epoch || columns->commit == 0 || run->number == 0)
+        clear_columns(columns);
+    columns->claim.budget = run->replica->budget;
+    columns->epoch = run->index->epoch;
+    columns->commit = run->number;
+    drop_unused_chunks(columns, run->seen);
+    return FC_OK;
+}
+
+void fc_key_columns_destroy(struct fc_key_columns *columns)
+{
+    if (columns)
+        clear_columns(columns);
+    free(columns);
 }

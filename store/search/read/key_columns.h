@@ -14,9 +14,9 @@ struct fc_key_chunk {
     fc_version versions[FC_DOCS_CHUNK];
 };
 
-/* A zeroed struct is empty. fc_name_order_key_columns (name_order.h) returns a reader's instance.
- */
 struct fc_key_columns {
+    uint64_t epoch;  /* identifies the index whose document numbers are used */
+    uint64_t commit; /* the last one seen; if 0, the values are valid for one search only */
     struct fc_key_chunk **chunks; /* an element is NULL if none of its documents is cached */
     size_t chunk_count;
     /* How current each feed's values are. Indexed by generation, the number of a feed's stored
@@ -27,11 +27,12 @@ struct fc_key_columns {
     uint64_t reads;              /* of documents and rows so far, for tests */
 };
 
-void fc_key_columns_finish(struct fc_key_columns *columns); /* leaves it empty */
-
-/* Frees the chunks that have none of the documents in `seen`, the set of those visible to
- * searches. */
-void fc_key_columns_trim(struct fc_key_columns *columns, const struct fc_docs *seen);
+/* Gets the reader's cache, without the chunks that have no visible document. It is emptied if
+ * document numbers may have been reassigned, which happens with a new index and after an aborted
+ * transaction. Fails with FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_key_columns_open(struct fc_search_run *run,
+                                            struct fc_key_columns **columns);
+void fc_key_columns_destroy(struct fc_key_columns *columns); /* NULL is fine */
 
 /* Caches the hashes of one feed's visible documents, and also their versions if `with_versions` is
  * set. `generation` identifies the feed, and `head` is its current version. Up to `lookups_max`

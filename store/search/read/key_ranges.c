@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/search/read/name_order.h"
+#include "store/search/read/key_columns.h"
 #include "store/search/read/search_run.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
@@ -174,7 +174,7 @@ enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t st
     struct window sample = unbounded_window;
     size_t samples = 2 * (size_t)ranges->few + 16;
     size_t stride = (size_t)fc_docs_count(ranges->docs) / samples + 1;
-    enum fc_err err = fc_name_order_key_columns(ranges->run, &pass.columns);
+    enum fc_err err = fc_key_columns_open(ranges->run, &pass.columns);
     if (err == FC_OK)
         err = fill_window(&pass, stride, &sample);
 
@@ -245,7 +245,7 @@ static enum fc_err add_kept(void *ctx, const struct sort_key *keys, size_t count
 enum fc_err fc_key_ranges_filter(const struct fc_key_ranges *ranges, struct fc_docs *out)
 {
     struct pass pass = {.ranges = ranges};
-    enum fc_err err = fc_name_order_key_columns(ranges->run, &pass.columns);
+    enum fc_err err = fc_key_columns_open(ranges->run, &pass.columns);
     if (err != FC_OK)
         return err;
     return run_pass(&pass, 1, add_kept, &(struct filter){ranges, out});

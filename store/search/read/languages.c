@@ -17,6 +17,7 @@
 struct fc_spoken {
     uint64_t commit; /* the number of the commit that the sets were read from */
     struct fc_docs *docs[FC_STEM_LANGUAGES];
+    struct fc_docs *multilingual;
     /* The same sets without the pending documents, as plain bitmaps: one for each element of
      * `run->merged_chunks`. */
     struct fc_docs_bits *merged[FC_STEM_LANGUAGES];
@@ -28,6 +29,8 @@ void fc_spoken_destroy(struct fc_spoken *spoken)
         fc_docs_destroy(spoken->docs[i]);
         free(spoken->merged[i]);
     }
+    if (spoken)
+        fc_docs_destroy(spoken->multilingual);
     free(spoken);
 }
 
@@ -49,25 +52,69 @@ static struct fc_spoken *open_language_cache(struct fc_search_run *run)
     return *cache;
 }
 
-/* Gets the set of all documents that have texts in `language`. It is borrowed from the cache. */
-enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct fc_docs **docs)
+/* Loads the documents with FC_TERM_LANGUAGE and this byte into `*docs`, unless they are there. */
+static enum fc_err load_marked(struct fc_search_run *run, uint8_t mark, struct fc_docs **docs)
 {
-    const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
-    struct fc_spoken *spoken = open_language_cache(run);
-    *docs = spoken ? spoken->docs[language] : NULL;
+    const uint8_t term[2] = {FC_TERM_LANGUAGE, mark};
     if (*docs)
         return FC_OK;
-    if (!spoken)
-        return FC_E_NOMEM;
-
     struct fc_docs *loaded = fc_docs_create();
     if (!loaded)
         return FC_E_NOMEM;
     enum fc_err err = fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), loaded);
     if (err == FC_OK)
-        *docs = spoken->docs[language] = loaded;
+        *docs = loaded;
     else
         fc_docs_destroy(loaded);
+    return err;
+}
+
+/* Gets the set of all documents that have texts in `language`. It is borrowed from the cache. */
+enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct fc_docs **docs)
+{
+    struct fc_spoken *spoken = open_language_cache(run);
+    *docs = NULL;
+    if (!spoken)
+        return FC_E_NOMEM;
+    const enum fc_err err = load_marked(run, (uint8_t)(1 + language), &spoken->docs[language]);
+    *docs = spoken->docs[language];
+    return err;
+}
+
+static enum fc_err add_tagged(struct fc_search_run *run, uint8_t tier,
+                              const struct fc_spoken_term *term, struct fc_docs *docs)
+{
+    char tagged[FC_WORD_BYTES_MAX];
+    enum fc_err err = term->languages == 0 ? fc_run_item(run, tier, term->text, docs) : FC_OK;
+    for (uint32_t left = term->languages; left && err == FC_OK; left &= left - 1) {
+        const size_t len = fc_tagged_term(__builtin_ctz(left), term->text, tagged);
+        err = fc_run_item(run, tier, fc_span(tagged, len), docs);
+    }
+    return err;
+}
+
+enum fc_err fc_run_keep_spoken(struct fc_search_run *run, const struct fc_spoken_term *terms,
+                               size_t count, struct fc_docs *tiers[FC_TIERS])
+{
+    struct fc_spoken *spoken = open_language_cache(run);
+    if (!spoken)
+        return FC_E_NOMEM;
+    enum fc_err err = load_marked(run, FC_TERM_MULTILINGUAL, &spoken->multilingual);
+    for (unsigned tier = 0; tier < FC_TIER_DETAIL && err == FC_OK; tier++) {
+        if (fc_docs_count_and(tiers[tier], spoken->multilingual) == 0)
+            continue;
+        struct fc_docs *wrong = fc_docs_and_of(tiers[tier], spoken->multilingual);
+        struct fc_docs *right = fc_docs_create();
+        err = wrong && right ? FC_OK : FC_E_NOMEM;
+        for (size_t i = 0; i < count && err == FC_OK; i++)
+            err = add_tagged(run, (uint8_t)tier, &terms[i], right);
+        if (err == FC_OK) {
+            fc_docs_minus(wrong, right);
+            fc_docs_minus(tiers[tier], wrong);
+        }
+        fc_docs_destroy(wrong);
+        fc_docs_destroy(right);
+    }
     return err;
 }
 

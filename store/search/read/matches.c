@@ -21,17 +21,3 @@ enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32
     document->key_hash = doc.key_hash;
     return FC_OK;
 }
-
-enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
-                                 const struct fc_hash *participant, const struct fc_hash *key_hash,
-                                 bool *has)
-{
-    const struct fc_search_run *run = matches->run;
-    struct fc_feed feed;
-    uint32_t number = 0;
-    enum fc_err err = fc_replica_feed(run->replica, participant, &feed);
-    if (err == FC_OK)
-        err = fc_index_doc_find(run->txn, feed.generation, key_hash, &number);
-    *has = err == FC_OK && fc_docs_has(run->found, number);
-    return err == FC_E_MISSING ? FC_OK : err;
-}

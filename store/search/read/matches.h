@@ -10,6 +10,10 @@ struct fc_search_run;
 struct fc_query_matches {
     struct fc_search_run *run; /* the search; its set `found` holds the matches */
     uint64_t count;
+    /* The query has a phrase that was not checked in all of them (store/search/run/phrases.h).
+     * `count` is then an upper bound, and fc_query_matches_from lists candidates for
+     * fc_query_matches_has. */
+    bool at_most;
     /* Identifies this build of the index. Document numbers are valid only within one epoch. */
     uint64_t epoch;
 };
@@ -24,10 +28,5 @@ struct fc_query_document {
  * the store's errors. */
 FC_MUST_USE enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
                                               struct fc_query_document *document);
-
-/* Tests whether an entry matches. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
-                                             const struct fc_hash *participant,
-                                             const struct fc_hash *key_hash, bool *has);
 
 #endif

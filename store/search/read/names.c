@@ -1,7 +1,5 @@
 #include "store/search/read/names.h"
 
-#include <stdlib.h>
-
 #include "store/search/read/joint_search.h"
 
 enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name)
@@ -19,94 +17,59 @@ enum fc_err fc_run_written_name(struct fc_search_run *run, uint32_t doc, struct 
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-/* -- sorting ----------------------------------------------------------------------------------- */
-
-/* A document and its collation key, which is `len` bytes at offset `at` of a shared buffer. */
-struct keyed_doc {
-    uint64_t prefix; /* the key's first bytes, for fast comparison */
-    uint32_t doc, len;
-    size_t at;
-};
-
-static int compare_keyed_docs(const void *a, const void *b, void *keys)
+/* Finds the row with a document's written name. A step to the next row costs far less than a
+ * search. */
+static enum fc_err find_written(struct fc_name_reader *reader, uint32_t doc, struct fc_span *name)
 {
-    const struct keyed_doc *left = a, *right = b;
-    const uint8_t *bytes = keys;
-    if (left->prefix != right->prefix)
-        return left->prefix < right->prefix ? -1 : 1;
-    int order =
-        fc_span_cmp(fc_span(bytes + left->at, left->len), fc_span(bytes + right->at, right->len));
-    return order ? order : (left->doc > right->doc) - (left->doc < right->doc);
-}
-
-static enum fc_err append_collation_key(struct fc_search_run *run,
-                                        const struct fc_collation *collation, uint32_t doc,
-                                        struct fc_buf *keys, struct keyed_doc *keyed)
-{
-    struct fc_span name;
-    *keyed = (struct keyed_doc){.doc = doc, .at = keys->len};
-    enum fc_err err = fc_run_written_name(run, doc, &name);
-    if (err == FC_OK)
-        err = fc_collation_append_sort_key(collation, name, keys);
-    if (err != FC_OK)
-        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    keyed->len = (uint32_t)(keys->len - keyed->at);
-    for (uint32_t i = 0; i < 8; i++)
-        keyed->prefix = keyed->prefix << 8 | (i < keyed->len ? keys->data[keyed->at + i] : 0);
-    return FC_OK;
-}
-
-enum fc_err fc_run_sort_names(struct fc_search_run *run, const struct fc_collation *collation,
-                              const struct fc_docs *set, uint32_t **docs, size_t *count)
-{
-    size_t total = (size_t)fc_docs_count(set);
-    uint32_t *list = malloc((total + 1) * sizeof *list);
-    struct keyed_doc *keyed = malloc((total + 1) * sizeof *keyed);
-    struct fc_buf keys = {0};
-    enum fc_err err = list && keyed ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK)
-        total = fc_docs_up(set, 0, list, total);
-    for (size_t i = 0; i < total && err == FC_OK; i++)
-        err = append_collation_key(run, collation, list[i], &keys, &keyed[i]);
-    if (err == FC_OK && total > 0)
-        qsort_r(keyed, total, sizeof *keyed, compare_keyed_docs, keys.data);
-    for (size_t i = 0; i < total && err == FC_OK; i++)
-        list[i] = keyed[i].doc;
-
-    fc_buf_finish(&keys);
-    free(keyed);
-    if (err != FC_OK)
-        free(list);
-    *docs = err == FC_OK ? list : NULL;
-    *count = err == FC_OK ? total : 0;
-    return err;
-}
-
-enum fc_err fc_run_rank_by_name(struct fc_search_run *run, const struct fc_collation *collation,
-                                const uint32_t *docs, size_t count, struct fc_span name,
-                                uint32_t doc, size_t *before)
-{
-    size_t low = 0, high = count;
-    struct fc_buf keys = {0};
-    enum fc_err err = fc_collation_append_sort_key(collation, name, &keys);
-    size_t len = keys.len;
-    while (low < high && err == FC_OK) {
-        size_t middle = low + (high - low) / 2;
-        struct keyed_doc other;
-        /* The buffer holds the key being sought, followed by that of the current probe. */
-        keys.len = len;
-        err = append_collation_key(run, collation, docs[middle], &keys, &other);
-        if (err != FC_OK)
-            break;
-        int order = fc_span_cmp(fc_span(keys.data + len, other.len), fc_span(keys.data, len));
-        if (order < 0 || (order == 0 && other.doc < doc))
-            low = middle + 1;
-        else
-            high = middle;
+    enum { STEPS_MAX = 6, KEY_BYTES = 1 + sizeof doc };
+    struct fc_span found = {0};
+    enum fc_err err = FC_OK;
+    bool steps = reader->written && doc - reader->written_doc - 1 < STEPS_MAX;
+    if (!reader->written)
+        err = fc_kv_cursor_open(reader->part->txn, FC_TABLE_INDEX, &reader->written);
+    if (err == FC_OK && !steps) {
+        const struct fc_index_key key = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
+        err = fc_kv_seek(reader->written, fc_index_span(&key), &found, name);
     }
-    fc_buf_finish(&keys);
-    *before = low;
+    do {
+        if (steps)
+            err = fc_kv_next(reader->written, &found, name);
+        if (err != FC_OK || found.len != KEY_BYTES || found.data[0] != FC_INDEX_WRITTEN_NAME)
+            return err == FC_OK ? FC_E_MISSING : err;
+        reader->written_doc = fc_get_be32(found.data + 1);
+        steps = true;
+    } while (reader->written_doc < doc);
+    return reader->written_doc == doc ? FC_OK : FC_E_MISSING;
+}
+
+static enum fc_err read_row(struct fc_name_reader *reader, uint32_t doc)
+{
+    enum { CACHE_LINE_BYTES = 64 };
+    const enum fc_err err = fc_run_row(reader->part, doc, &reader->row);
+    const struct fc_span row = err == FC_OK && reader->is_dense ? reader->row : (struct fc_span){0};
+    for (size_t at = 0; at < row.len; at += CACHE_LINE_BYTES)
+        __builtin_prefetch(row.data + at);
+    reader->row_number = doc / FC_DOC_PAGE;
     return err;
+}
+
+enum fc_err fc_name_reader_get(struct fc_name_reader *reader, uint32_t doc, struct fc_span *name)
+{
+    enum fc_err err = FC_OK;
+    bool is_written = false;
+    if (reader->row.len == 0 || reader->row_number != doc / FC_DOC_PAGE)
+        err = read_row(reader, doc);
+    if (err == FC_OK)
+        err = fc_index_doc_name(reader->row, doc, name, &is_written);
+    if (err == FC_OK && is_written)
+        err = find_written(reader, doc, name);
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+void fc_name_reader_finish(struct fc_name_reader *reader)
+{
+    if (reader->written)
+        fc_kv_cursor_close(reader->written);
 }
 
 /* -- lookup ------------------------------------------------------------------------------------ */

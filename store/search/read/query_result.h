@@ -148,11 +148,20 @@ struct fc_query_also {
     const char *language; /* ISO 639-1 of `word`; "" for a spelling correction */
 };
 
+/* What a search could not do within its limits. The control protocol carries these bits. */
+enum fc_query_caveat {
+    FC_QUERY_INEXACT_COUNTS = 1, /* of facets, attributes and suggested filters */
+    FC_QUERY_SHORT_PAGE = 2,     /* checking phrases took too long to fill it; `next` goes on */
+    FC_QUERY_UNGROUPED = 4,      /* `collapse` was ignored, because the total is `at_most` */
+    FC_QUERY_FOLDED_ORDER = 8,   /* names are sorted by their first letters, without accents */
+};
+
 struct fc_query_result {
     uint64_t total; /* entries that match, exact unless `at_most` */
     /* `total` is only an upper bound, because too many texts have a phrase's words to check them
      * all for the phrase. */
     bool at_most;
+    uint32_t caveats; /* enum fc_query_caveat */
     /* The number of loose matches that were left out. Such an entry has none of the typed words,
      * and has their synonyms only outside its title and keywords. */
     uint64_t loose;

@@ -17,8 +17,8 @@ enum {
     FC_PLACE_NEAR = FC_PLACES - 2, /* then, to fill a page, related concepts in the name */
     FC_PLACE_FAR = FC_PLACES - 1,  /* and in other texts */
     FC_WORDS_MAX = 256,            /* forms of the query words, for highlighting */
-    FC_TYPOS_MAX = 64,             /* spelling candidates for a mistyped word */
-    FC_PHRASE_DOCS_MAX = 2000,     /* texts scanned for phrases */
+    FC_FORMS_AT_ONCE = 64,         /* forms of a word that are looked up together */
+    FC_PHRASE_DOCS_MAX = 2000,     /* matches whose phrases are all checked */
 };
 
 /* Caches kept with the replica between searches; each pointer is NULL until first used. */
@@ -29,11 +29,11 @@ struct fc_query_memory {
     struct fc_places *places;
     struct fc_values *values;
     struct fc_members *members;
-    struct fc_name_orders *orders;
+    struct fc_key_columns *keys;
     struct fc_name_walks *walks;
     struct fc_unmerged_items *unmerged;
     /* As in store/search/read/sort_by_name.h; smaller in tests. */
-    uint32_t names_read_max, names_kept_max, names_walked_max;
+    uint32_t names_read_max, names_collated_max, names_walked_max;
     struct fc_spoken *spoken;
     struct fc_copies *copies;
     uint64_t truncated, truncated_number; /* as in the result, and the commit it was counted in */
@@ -51,6 +51,7 @@ struct fc_unmerged {
 /* A ranking word, and the documents that have it. */
 struct fc_unit {
     struct fc_docs *tiers[FC_PLACES]; /* NULL: no matches */
+    struct fc_docs *alike; /* those with a synonym that counts as the word itself; may be NULL */
     uint32_t weight;
     struct fc_span typed; /* owned by the result */
     uint16_t group;       /* see struct fc_origin */
@@ -90,8 +91,14 @@ struct fc_run_property {
 };
 _Static_assert((int)FC_UNITS_MAX <= (int)FC_QUERY_REASONS, "every ranking word can be explained");
 struct fc_phrase {
-    uint16_t term; /* of the query */
+    struct fc_span text;
+    enum fc_query_field field;
     bool negated;
+    struct fc_docs *unchecked; /* see store/search/run/phrases.h */
+};
+struct fc_run_text {     /* a document as it was indexed; all zero is empty */
+    struct fc_buf plain; /* empty: the content is missing, or was not needed */
+    struct fc_offer_extras extras;
 };
 struct fc_search_run {
     /* See store/search/read/joint_search.h. */
@@ -142,8 +149,9 @@ struct fc_search_run {
     uint32_t property_count;
     struct fc_firsts firsts; /* of the forms */
     struct fc_tried_word tried[FC_TRIED_WORDS];
-    struct fc_phrase phrases[FC_QUERY_TERMS_MAX];
     uint32_t phrase_count;
+    uint64_t phrase_bytes; /* read so far to check them */
+    struct fc_run_text phrase_text;
     struct fc_phrase_slice *slice; /* see store/search/run/subset.h; may be NULL */
     struct fc_query_result *result;
     uint64_t number;   /* of the commit being searched; 0: it may change, or has no number */
@@ -157,6 +165,7 @@ struct fc_search_run {
     enum fc_err err; /* the first error from the functions below */
     struct fc_form forms[FC_WORDS_MAX]; /* from here on: not cleared */
     struct fc_origin origins[FC_WORDS_MAX];
+    struct fc_phrase phrases[FC_QUERY_TERMS_MAX + FC_EXPANSION_WORDS_MAX];
 };
 struct fc_ranked { /* a document of the page, in its order */
     uint32_t score, doc;
@@ -193,6 +202,16 @@ FC_MUST_USE enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t t
 FC_MUST_USE enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier,
                                               struct fc_span term, uint32_t languages,
                                               struct fc_docs *docs);
+/* An index term that counts only in texts of certain languages; 0 stands for all. */
+struct fc_spoken_term {
+    struct fc_span text;
+    uint32_t languages;
+};
+/* Of the documents that have texts in several languages, keeps those that have one of the terms in
+ * a text of its language and of the set's tier. The detail tier is not narrowed. */
+FC_MUST_USE enum fc_err fc_run_keep_spoken(struct fc_search_run *run,
+                                           const struct fc_spoken_term *terms, size_t count,
+                                           struct fc_docs *tiers[FC_TIERS]);
 void fc_spoken_destroy(struct fc_spoken *spoken); /* NULL is fine */
 /* Fills `merged_chunks`. Document numbers are never reused, so most chunks of an old index are
  * empty. */
@@ -221,10 +240,6 @@ void fc_run_prefetch_docs(struct fc_search_run *run, const uint32_t *docs, size_
 /* An entry; its row is borrowed from the store, which must not be written meanwhile. */
 FC_MUST_USE enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *place,
                                      struct fc_entry *entry);
-struct fc_run_text { /* a document as it was indexed; all zero is empty */
-    struct fc_buf plain; /* empty: the content is missing, or was not needed */
-    struct fc_offer_extras extras;
-};
 void fc_run_text_finish(struct fc_run_text *text);
 /* The document's display fields, borrowed until the next call; NULL: its content is missing. Sets
  * `text->extras`. */
@@ -243,8 +258,8 @@ FC_MUST_USE enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc,
 FC_MUST_USE enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc,
                                        struct fc_run_text *text);
 /* fc_document_index_cached of that. FC_E_MISSING: it has no content. */
-FC_MUST_USE enum fc_err fc_run_text_read(const struct fc_run_text *text, struct fc_document *out,
-                                         void (*each)(void *ctx, const struct fc_document_text *text),
-                                         void *ctx);
+FC_MUST_USE enum fc_err fc_run_text_read(
+    struct fc_search_run *part, const struct fc_run_text *text, struct fc_document *out,
+    void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
 
 #endif

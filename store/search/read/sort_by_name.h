@@ -1,16 +1,17 @@
-/* Sorts a search's matches by name, and pages through them. There are three methods:
- * - A small result is sorted directly, in the collation of the reader's language.
- * - A large result is picked from a cached list of all documents in that collation (name_order.h).
- * - If the catalogue is too large for that list, a large result is sorted in "index order". That is
- *   the byte order of the index's "folded" names, which are truncated, in lower case and without
- *   accents. */
+/* Sorts a search's matches by name, and pages through them. The name of every match is compared in
+ * the collation of the reader's language, and only those for the page are kept. Nothing is cached,
+ * so neither a change nor another language makes a search slower.
+ *
+ * More than FC_NAMES_COLLATED_MAX matches are sorted in "index order" instead. That is the byte
+ * order of the index's "folded" names, which are truncated, in lower case and without accents. */
 #ifndef FC_STORE_SEARCH_READ_SORT_BY_NAME_H
 #define FC_STORE_SEARCH_READ_SORT_BY_NAME_H
 
 #include "store/search/read/search_run.h"
 
 enum {
-    FC_NAMES_READ_MAX = 2048, /* results up to this size are sorted directly */
+    FC_NAMES_COLLATED_MAX = 512 * 1024,
+    FC_NAMES_READ_MAX = 2048, /* fewer matches are not worth any preparation */
     /* In index order, a search scans at most this many of the index's sorted names for its matches.
      * If the page is still not full, it reads the name of every match instead. */
     FC_NAMES_WALKED = 65536,

@@ -1,5 +1,5 @@
 /* Sorts matches by the names that the index stores, which are truncated and "folded": in lower case
- * and without accents. This is for catalogues that are too large for a proper collation. The
+ * and without accents. This is for results that are too large for a proper collation. The
  * interface is in sort_by_name.h. There are two ways to find a page of results:
  * - Walking: the FC_INDEX_NAME rows are already in that order, because each key holds a name
  *   followed by a four-byte document number. They are read from the start of the page until enough

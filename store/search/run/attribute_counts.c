@@ -26,7 +26,11 @@ static enum fc_err count_chunk(struct fc_search_run *part, uint32_t chunk, struc
     const struct fc_index_key from = fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(&kind, 1));
     struct fc_docs_bits bits;
     struct fc_kv_scan scan = fc_kv_scan_with(part->cursor, fc_index_span(&from));
-    for (uint32_t rows = 0, count; rows < CODES_READ_MAX && fc_kv_scan_next(&scan); rows++) {
+    for (uint32_t rows = 0, count; fc_kv_scan_next(&scan); rows++) {
+        if (rows == CODES_READ_MAX) {
+            part->result->caveats |= FC_QUERY_INEXACT_COUNTS;
+            break;
+        }
         if (rows == 0)
             fc_docs_open(part->found, chunk, &bits);
         scan.err = fc_docs_common(&bits, scan.value, &count);

@@ -46,21 +46,34 @@ static void append_word(struct fc_buf *words, uint32_t number, struct fc_span te
     fc_buf_append(words, terms.data, terms.len);
 }
 
-/* Collects the documents with either the concept's ambiguous words ("Entwicklung" only rarely means
- * a trend) or its other words. */
-static enum fc_err collect_postings(struct fc_search_run *run, uint16_t concept, bool ambiguous,
+/* The words of a concept that are looked up, and the key of their postings in the cache. */
+struct word_choice {
+    uint16_t concept;
+    uint16_t ambiguous; /* its ambiguous words ("Entwicklung" only rarely means a trend), or the
+                           others */
+    uint32_t languages; /* only the true synonyms of a word of these languages; 0 for all words */
+};
+
+/* Collects the documents with the chosen words. */
+static enum fc_err collect_postings(struct fc_search_run *run, struct word_choice choice,
                                     struct fc_cached_postings *out)
 {
     enum fc_err err = FC_OK;
     struct fc_concept_word word;
-    for (uint32_t i = 0; err == FC_OK && fc_concept_word(concept, i, &word); i++) {
+    for (uint32_t i = 0; err == FC_OK && fc_concept_word(choice.concept, i, &word); i++) {
         struct fc_docs *tiers[FC_TIERS] = {0};
         struct fc_phrase_stems terms;
-        if (word.loose != ambiguous || word.variant)
+        if (word.loose != choice.ambiguous || word.variant ||
+            (choice.languages && !(choice.languages & 1U << word.language)))
             continue;
         if (run->query->declined_count > 0 && is_excluded_word(run, word.text))
             continue;
         err = fc_run_synonym_docs(run, &word, &terms, tiers);
+        if (choice.languages && terms.len > 0 &&
+            terms.words > 1) { /* its words apart are no synonym */
+            fc_docs_destroy(tiers[FC_TIER_DETAIL]);
+            tiers[FC_TIER_DETAIL] = NULL;
+        }
         if (err != FC_OK || fc_tiers_empty(tiers)) {
             fc_tiers_finish(tiers);
             continue;
@@ -76,12 +89,12 @@ static enum fc_err collect_postings(struct fc_search_run *run, uint16_t concept,
 /* Gets a concept's postings in one replica: its documents by tier, and its word list. They are
  * borrowed from the cache or, if the query excludes words, collected in `scratch`. The caller
  * always finishes `scratch`. */
-static enum fc_err get_postings(struct fc_search_run *run, uint16_t concept, enum concept_use use,
+static enum fc_err get_postings(struct fc_search_run *run, struct word_choice choice,
                                 struct fc_cached_postings *scratch,
                                 const struct fc_cached_postings **postings)
 {
     struct fc_cache *cache = &run->memory->concepts;
-    const uint16_t key[2] = {concept, use == AMBIGUOUS};
+    const struct fc_span key = fc_span(&choice, sizeof choice);
     bool bypass_cache = run->query->declined_count > 0;
     /* On a search's first use, tell the cache which commit is being searched, so that it drops the
      * postings of any other. */
@@ -89,15 +102,15 @@ static enum fc_err get_postings(struct fc_search_run *run, uint16_t concept, enu
         fc_cache_enter(cache, run->number);
         run->has_concepts = true;
     }
-    *postings = bypass_cache ? NULL : fc_cache_find(cache, fc_span(key, sizeof key));
+    *postings = bypass_cache ? NULL : fc_cache_find(cache, key);
     if (*postings)
         return FC_OK;
 
-    enum fc_err err = collect_postings(run, concept, use == AMBIGUOUS, scratch);
+    enum fc_err err = collect_postings(run, choice, scratch);
     *postings = scratch;
     if (err != FC_OK || bypass_cache)
         return err;
-    *postings = fc_postings_cache_move(cache, fc_span(key, sizeof key), scratch);
+    *postings = fc_postings_cache_move(cache, key, scratch);
     return *postings ? FC_OK : FC_E_NOMEM;
 }
 
@@ -180,7 +193,8 @@ static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
         struct fc_cached_postings scratch = {0};
         const struct fc_cached_postings *postings;
-        err = get_postings(run->parts[i], concept, use, &scratch, &postings);
+        err = get_postings(run->parts[i], (struct word_choice){concept, use == AMBIGUOUS, 0},
+                           &scratch, &postings);
         for (unsigned tier = 0; tier < tier_count && err == FC_OK; tier++) {
             unsigned related = tier == FC_TIER_NAME ? FC_PLACE_NEAR : FC_PLACE_FAR;
             /* Add the replica's documents to the unit's set, translating their numbers into those
@@ -208,6 +222,63 @@ enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept, struct f
     enum fc_err err = add_concept(run, concept, ITSELF, &typed, unit);
     for (uint16_t at = 0; err == FC_OK && fc_concept_next_subtype(concept, &at); at++)
         err = add_concept(run, at, NARROWER, &typed, unit);
+    return err;
+}
+
+enum { OFFICIAL_LANGUAGES = 24 };
+
+/* Whether the concept has this word in every language of the EU, as it has "Kubernetes". */
+static bool is_proper_name(const struct fc_concept_word *name)
+{
+    struct fc_concept_word word;
+    unsigned count = 0;
+    for (uint32_t i = 0; fc_concept_word(name->concept, i, &word); i++)
+        count += !word.loose && fc_span_eq(word.text, name->text);
+    return count >= OFFICIAL_LANGUAGES;
+}
+
+/* For a query word that is one itself, a proper name counts wherever that word would: in any
+ * language, in a URL and in a key. */
+static enum fc_err add_proper_names(struct fc_search_run *run, uint16_t concept,
+                                    struct fc_unit *unit)
+{
+    struct fc_concept_word name;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; err == FC_OK && fc_concept_word(concept, i, &name); i++) {
+        struct fc_word_reader reader = fc_word_reader(name.text);
+        struct fc_word word;
+        struct fc_unit found = {0};
+        if (name.language != fc_stem_language(NULL) || !fc_word_next(&reader, &word) ||
+            word.end < name.text.len || !is_proper_name(&name) || is_excluded_word(run, name.text))
+            continue;
+        const uint32_t form_count = run->form_count;
+        err = fc_run_word(run, FC_QUERY_EXACT, &word, name.text, &found);
+        run->form_count = form_count; /* it is marked as a synonym instead */
+        for (unsigned tier = 0; tier < FC_TIERS; tier++)
+            fc_docs_or(unit->alike, found.tiers[tier]);
+        if (!fc_tiers_empty(found.tiers))
+            add_forms(run, &name, FC_VIA_SYNONYM, fc_span(word.text, word.len));
+        fc_tiers_merge(unit->tiers + FC_TIERS, found.tiers);
+    }
+    return err;
+}
+
+enum fc_err fc_run_true_synonyms(struct fc_search_run *run, uint16_t concept, uint32_t languages,
+                                 struct fc_unit *unit)
+{
+    if (!unit->alike && !(unit->alike = fc_docs_create()))
+        return FC_E_NOMEM;
+    const bool is_name = __builtin_popcount(languages) >= OFFICIAL_LANGUAGES;
+    enum fc_err err = is_name ? add_proper_names(run, concept, unit) : FC_OK;
+    for (uint32_t i = 0; languages && i < run->part_count && err == FC_OK; i++) {
+        struct fc_cached_postings scratch = {0};
+        const struct fc_cached_postings *postings;
+        err = get_postings(run->parts[i], (struct word_choice){concept, false, languages}, &scratch,
+                           &postings);
+        for (unsigned tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
+            err = fc_part_lift(run->parts[i], postings->tiers[tier], &unit->alike);
+        fc_cached_postings_finish(&scratch);
+    }
     return err;
 }
 

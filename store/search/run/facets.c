@@ -303,6 +303,8 @@ static enum fc_err count_chunk(struct fc_search_run *run, enum fc_facet facet, u
         if (scan.err == FC_OK)
             scan.err = fc_run_tally(run, tally, text, count);
     }
+    if (rows > VALUES_READ_MAX)
+        run->result->caveats |= FC_QUERY_INEXACT_COUNTS;
     return fc_kv_scan_end(&scan);
 }
 

@@ -7,6 +7,7 @@
 #include "store/search/read/duplicates.h"
 #include "store/search/read/members.h"
 #include "store/search/read/places.h"
+#include "store/search/run/phrases.h"
 #include "store/search/run/priv.h"
 #include "store/search/views/arrival.h"
 #include "store/search/views/joint_page.h"
@@ -528,6 +529,9 @@ static enum fc_err join(const struct joining *joining, uint32_t i, struct fc_ran
     if (err != FC_OK || count < 2)
         return err;
     for (uint32_t k = 0; k < count; k++) {
+        bool passes; /* if not, it leaves the matches */
+        if ((err = fc_phrases_check(joining->run, twins[k].doc, &passes)) != FC_OK)
+            return err;
         bool answer = is_answer(joining, partial, twins[k].doc);
         if (first == FC_DUPLICATES_MAX && answer)
             first = k;

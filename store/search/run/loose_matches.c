@@ -1,5 +1,5 @@
 /* Leaves loose matches out of a result. A loose match has none of the typed words, and has their
- * synonyms only outside its title and keywords. For "hospital", an entry about bus lines whose
+ * translations only outside its title and keywords. For "hospital", an entry about bus lines whose
  * description mentions a "Krankenhaus" is one. Such entries are dropped only if some other entry is
  * named after what the query asks for. The result counts them, and match:all shows them.
  *
@@ -79,11 +79,13 @@ static enum fc_err narrow_to_loose(struct fc_search_run *run, struct fc_docs *ca
 {
     enum fc_err err = FC_OK;
 
-    /* Remove those with a typed word in any field, which are the first FC_TIERS sets, and those
-     * with a synonym in the title or keywords, which are the next two. */
+    /* Remove those with a typed word in any field, which are the first FC_TIERS sets, those with a
+     * synonym in the title or keywords, which are the next two, and those with a true synonym. */
     for (uint32_t i = 0; i < run->unit_count; i++)
-        if (run->units[i].needed)
+        if (run->units[i].needed) {
             remove_unit_sets(candidates, &run->units[i], FC_TIERS + FC_TIER_KEYWORD + 1);
+            fc_docs_minus(candidates, run->units[i].alike);
+        }
 
     /* Remove those with a filter value that a word names, such as the country for "France". */
     for (uint32_t i = 0; i < run->property_count; i++)

@@ -1,139 +1,217 @@
-/* Phrase matching. The index has no word positions, so it only finds the documents that have all of
- * a phrase's words. Their texts are then read to check the order, and `run->found`, the set of
- * matches, is narrowed. There are two modes:
- * - Normally, at most FC_PHRASE_DOCS_MAX documents are read. If there are more, none is checked,
- *   and the result's total is marked as an upper bound (`at_most`).
- * - With `run->slice`, any number are checked, over several searches that each have a budget of
- *   bytes to read. The outcomes are kept in a shared cache (subset.h). */
+#include "store/search/run/phrases.h"
+
+#include <assert.h>
 #include <string.h>
 
-#include "store/model/description/document.h"
-#include "store/search/read/members.h"
+#include "store/index/analyser/quantity_terms.h"
 #include "store/search/read/places.h"
+#include "store/search/run/phrase_text.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/subset.h"
 
-enum { DOCUMENT_COST_BYTES = 256 }; /* finding a document takes as long as reading this much */
+enum { PREFETCHED_DOCS = 64 };
+
+/* -- what the index knows ---------------------------------------------------------------------- */
+
+bool fc_term_is_phrase(const struct fc_query *query, const struct fc_query_term *term)
+{
+    struct fc_word_reader reader = fc_word_reader(fc_span(query->text + term->at, term->len));
+    struct fc_word word;
+    return term->match == FC_QUERY_PHRASE && fc_word_next(&reader, &word) &&
+           fc_word_next(&reader, &word);
+}
+
+/* The documents that may have a phrase although their own index terms say otherwise: those that are
+ * indexed only in part, and those whose provider's name, which may be another entry's, has all the
+ * words. */
+static enum fc_err find_exceptions(struct fc_search_run *run, const struct fc_query_term *term,
+                                   struct fc_docs **docs)
+{
+    static const uint8_t truncated[] = {FC_TERM_LANGUAGE, FC_TERM_TRUNCATED};
+    struct fc_query_term in_provider = *term;
+    enum fc_err err = FC_OK;
+    in_provider.field = FC_QUERY_PROVIDER;
+    if (fc_field_covers_tier(term->field, FC_TIER_PROVIDER)) {
+        const uint32_t form_count = run->form_count;
+        err = fc_run_words(run, &in_provider, NULL, docs);
+        run->form_count = form_count;
+    } else if (!(*docs = fc_docs_create())) {
+        err = FC_E_NOMEM;
+    }
+    if (err != FC_OK)
+        return err;
+    return fc_run_item(run, FC_TIER_TEXT, fc_span(truncated, sizeof truncated), *docs);
+}
+
+static enum fc_err keep_with_term(struct fc_search_run *run, enum fc_query_field field,
+                                  struct fc_span term, struct fc_docs *docs)
+{
+    struct fc_docs *with_term = fc_docs_create();
+    enum fc_err err = with_term ? FC_OK : FC_E_NOMEM;
+    for (unsigned tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
+        if (fc_field_covers_tier(field, (enum fc_document_tier)tier))
+            err = fc_run_item(run, (uint8_t)tier, term, with_term);
+    fc_docs_and(docs, with_term);
+    fc_docs_destroy(with_term);
+    return err;
+}
+
+/* Keeps the documents with each quantity of the phrase. `*is_decided` says whether one quantity is
+ * the whole phrase. */
+static enum fc_err keep_quantities(struct fc_search_run *run, const struct fc_phrase *phrase,
+                                   struct fc_docs *docs, bool *is_decided)
+{
+    struct fc_word_reader reader = fc_word_reader(phrase->text);
+    struct fc_word word, next;
+    uint8_t term[FC_WORD_BYTES_MAX];
+    enum fc_err err = fc_word_next(&reader, &word) ? FC_OK : FC_E_ARG;
+    for (size_t pairs = 0; err == FC_OK && fc_word_next(&reader, &next); pairs++, word = next) {
+        const size_t len = fc_quantity_term(&word, &next, term);
+        *is_decided = pairs == 0 && len > 0;
+        if (len > 0)
+            err = keep_with_term(run, phrase->field, fc_span(term, len), docs);
+    }
+    return err;
+}
+
+static void add_phrase(struct fc_search_run *run, struct fc_phrase phrase)
+{
+    assert(run->phrase_count < sizeof run->phrases / sizeof run->phrases[0]);
+    run->phrases[run->phrase_count++] = phrase;
+}
+
+enum fc_err fc_phrases_add_term(struct fc_search_run *run, const struct fc_query_term *term,
+                                bool negated, struct fc_docs *docs)
+{
+    struct fc_phrase phrase = {fc_run_value(run, term), term->field, negated, NULL};
+    bool is_decided = false;
+    enum fc_err err = find_exceptions(run, term, &phrase.unchecked);
+    add_phrase(run, phrase);
+    /* An excluded phrase may stand in the part of a document that is not indexed. */
+    if (err == FC_OK && !negated)
+        fc_docs_and(phrase.unchecked, docs);
+    if (err == FC_OK)
+        err = keep_quantities(run, &phrase, docs, &is_decided);
+    if (err != FC_OK)
+        return err;
+    if (is_decided)
+        fc_docs_minus(phrase.unchecked, docs);
+    else
+        fc_docs_or(phrase.unchecked, docs);
+    (negated ? fc_docs_minus : fc_docs_or)(docs, phrase.unchecked);
+    return FC_OK;
+}
+
+void fc_phrases_require(struct fc_search_run *run, struct fc_span text, struct fc_docs *unchecked)
+{
+    add_phrase(run, (struct fc_phrase){text, FC_QUERY_ANY, false, unchecked});
+}
+
+void fc_phrases_exempt(struct fc_search_run *run, const struct fc_docs *docs)
+{
+    for (uint32_t i = 0; i < run->phrase_count; i++)
+        fc_docs_minus(run->phrases[i].unchecked, docs);
+}
+
+bool fc_phrases_any_unchecked(const struct fc_search_run *run, const struct fc_docs *docs)
+{
+    for (uint32_t i = 0; i < run->phrase_count; i++)
+        if (fc_docs_count_and(run->phrases[i].unchecked, docs) > 0)
+            return true;
+    return false;
+}
+
+bool fc_phrases_is_unchecked(const struct fc_search_run *run, uint32_t doc)
+{
+    for (uint32_t i = 0; i < run->phrase_count; i++)
+        if (fc_docs_has(run->phrases[i].unchecked, doc))
+            return true;
+    return false;
+}
+
+void fc_phrases_finish(struct fc_search_run *run)
+{
+    for (uint32_t i = 0; i < run->phrase_count; i++)
+        fc_docs_destroy(run->phrases[i].unchecked);
+    fc_run_text_finish(&run->phrase_text);
+}
+
+/* -- reading documents ------------------------------------------------------------------------- */
+
+/* Looks for a phrase in the document that was read last. */
+static enum fc_err find_in_text(struct fc_search_run *run, const struct fc_phrase *phrase,
+                                uint32_t doc, bool *occurs)
+{
+    const struct fc_run_text *text = &run->phrase_text;
+    run->phrase_bytes += FC_PHRASE_DOC_COST_BYTES + text->plain.len + text->extras.supplement.len;
+    return fc_text_has_phrase(run, doc, text, phrase, occurs);
+}
+
+enum fc_err fc_phrase_occurs(struct fc_search_run *run, const struct fc_phrase *phrase,
+                             uint32_t doc, bool *occurs)
+{
+    const enum fc_err err = fc_run_content(run, doc, &run->phrase_text);
+    *occurs = false;
+    return err == FC_OK ? find_in_text(run, phrase, doc, occurs) : err;
+}
+
+enum fc_err fc_phrases_check(struct fc_search_run *run, uint32_t doc, bool *passes)
+{
+    *passes = true;
+    if (!fc_phrases_is_unchecked(run, doc))
+        return FC_OK;
+    enum fc_err err = fc_run_content(run, doc, &run->phrase_text);
+    for (uint32_t i = 0; i < run->phrase_count && err == FC_OK; i++) {
+        struct fc_phrase *phrase = &run->phrases[i];
+        bool occurs = false;
+        if (*passes && fc_docs_has(phrase->unchecked, doc)) {
+            err = find_in_text(run, phrase, doc, &occurs);
+            *passes = occurs != phrase->negated;
+        }
+        fc_docs_remove(phrase->unchecked, doc);
+    }
+    struct fc_docs *const sets[] = {run->found, run->open, run->base};
+    for (size_t i = 0; i < sizeof sets / sizeof sets[0] && !*passes; i++)
+        if (sets[i])
+            fc_docs_remove(sets[i], doc);
+    return err;
+}
+
+/* Checks the unchecked documents among `docs` if they are few. Leaves some reading for the page. */
+static enum fc_err check_if_few(struct fc_search_run *run, const struct fc_docs *docs)
+{
+    enum { BYTES_FOR_PAGE = FC_PHRASE_READ_BYTES_MAX / 16 };
+    uint32_t list[FC_PHRASE_DOCS_MAX];
+    struct fc_docs *unchecked = fc_docs_create();
+    if (!unchecked)
+        return FC_E_NOMEM;
+    for (uint32_t i = 0; i < run->phrase_count; i++)
+        fc_docs_or(unchecked, run->phrases[i].unchecked);
+    fc_docs_and(unchecked, docs);
+    const bool are_few = fc_docs_count(unchecked) <= FC_PHRASE_DOCS_MAX;
+    const size_t count = are_few ? fc_docs_up(unchecked, 0, list, FC_PHRASE_DOCS_MAX) : 0;
+    fc_docs_destroy(unchecked);
+
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        bool passes;
+        if (run->phrase_bytes + BYTES_FOR_PAGE >= FC_PHRASE_READ_BYTES_MAX)
+            break;
+        if (i % PREFETCHED_DOCS == 0)
+            fc_run_prefetch_docs(run, list + i,
+                                 count - i < PREFETCHED_DOCS ? count - i : PREFETCHED_DOCS, true);
+        err = fc_phrases_check(run, list[i], &passes);
+    }
+    return err;
+}
+
+/* -- in slices --------------------------------------------------------------------------------- */
 
 /* A phrase has two cached sets: the documents that were read, and those that have it. The cache
  * holds arrays of FC_TIERS sets, of which these use the first two. */
 enum { CHECKED, MATCHING };
 
-struct phrase_search {
-    struct fc_span phrase;
-    enum fc_query_field field;
-    bool found;
-};
-
-/* Whether a query on `field` searches the texts of this tier. The tiers of a document are its name,
- * keywords, provider, text and details. */
-static bool field_covers_tier(enum fc_query_field field, enum fc_document_tier tier)
-{
-    static const enum fc_query_field fields[FC_TIERS] = {FC_QUERY_NAME, FC_QUERY_KEYWORD,
-                                                         FC_QUERY_PROVIDER, FC_QUERY_DESCRIPTION,
-                                                         FC_QUERY_DESCRIPTION};
-    return field == FC_QUERY_ANY || field == fields[tier];
-}
-
-static bool starts_with_phrase(struct fc_word_reader text, struct fc_span phrase)
-{
-    struct fc_word_reader wanted = fc_word_reader(phrase);
-    struct fc_word word, other;
-    while (fc_word_next(&wanted, &word))
-        if (!fc_word_next(&text, &other) || other.len != word.len ||
-            memcmp(other.text, word.text, word.len) != 0)
-            return false;
-    return true;
-}
-
-static void search_text(void *ctx, const struct fc_document_text *text)
-{
-    struct phrase_search *search = ctx;
-    struct fc_word_reader reader = fc_word_reader(text->text);
-    struct fc_word word;
-    if (search->found || !field_covers_tier(search->field, text->tier))
-        return;
-    do
-        search->found = starts_with_phrase(reader, search->phrase);
-    while (!search->found && fc_word_next(&reader, &word));
-}
-
-/* Searches the provider's name when that is not in the document itself, but comes from the
- * provider's own entry or from a certificate. `document->provider` is the provider's identifier. A
- * document that gives only a name needs no lookup. */
-static enum fc_err search_provider_name(struct fc_search_run *run, uint32_t doc,
-                                        const struct fc_document *document,
-                                        struct phrase_search *search)
-{
-    struct fc_document_text text = {.tier = FC_TIER_PROVIDER};
-    const struct fc_provider_place *place = NULL;
-    struct fc_index_doc row;
-    bool names_no_provider = !document->provider && !document->provider_name &&
-                             fc_document_is_offer(fc_span_str(document->kind));
-    if (search->found || (!document->provider && !names_no_provider) ||
-        !field_covers_tier(search->field, FC_TIER_PROVIDER))
-        return FC_OK;
-
-    enum fc_err err = fc_run_doc(run, doc, &row);
-    /* An offer that names no provider is attributed to the participant that published it. Otherwise
-     * the provider's "place" is looked up, which is the entry or certificate that describes it. */
-    if (err == FC_OK && names_no_provider)
-        err = fc_run_member_name(run, row.generation, &text.text);
-    else if (err == FC_OK)
-        err = fc_run_place(run, fc_span_str(document->provider), row.generation, &place);
-    if (err == FC_OK && place)
-        err = fc_run_place_name(run, place, &text.text);
-    if (err == FC_OK)
-        search_text(search, &text);
-    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-}
-
-/* Tests whether `doc`, whose content is `text`, has the term's phrase. An unreadable one does
- * not. */
-static enum fc_err has_phrase(struct fc_search_run *run, uint32_t doc,
-                              const struct fc_run_text *text, const struct fc_query_term *term,
-                              bool *has)
-{
-    struct fc_document document;
-    struct phrase_search search = {.phrase = fc_run_value(run, term), .field = term->field};
-    /* Find the replica that holds the document. This also converts `doc` to that replica's
-     * numbering. */
-    struct fc_search_run *part = fc_run_locate(run, &doc);
-    enum fc_err err = fc_run_text_read(text, &document, search_text, &search);
-    if (err == FC_OK) {
-        err = search_provider_name(part, doc, &document, &search);
-        fc_document_finish(&document);
-    }
-    *has = search.found;
-    return err == FC_E_NOMEM ? err : FC_OK;
-}
-
-/* Narrows `docs` to those that satisfy all of the query's phrases. If there are too many to read,
- * they are left unchanged and `*checked` is false. */
-static enum fc_err keep_phrases(struct fc_search_run *run, struct fc_docs *docs, bool *checked)
-{
-    struct fc_run_text text = {0};
-    uint32_t list[FC_PHRASE_DOCS_MAX];
-    enum fc_err err = FC_OK;
-    *checked = fc_docs_count(docs) <= FC_PHRASE_DOCS_MAX;
-    if (!*checked)
-        return FC_OK;
-
-    size_t count = fc_docs_up(docs, 0, list, FC_PHRASE_DOCS_MAX);
-    fc_run_prefetch_docs(run, list, count, true); /* true: with their contents */
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        bool stays = true, has;
-        err = fc_run_content(run, list[i], &text);
-        for (uint32_t k = 0; k < run->phrase_count && err == FC_OK && stays; k++) {
-            err = has_phrase(run, list[i], &text, &run->query->terms[run->phrases[k].term], &has);
-            stays = has != run->phrases[k].negated;
-        }
-        if (err == FC_OK && !stays)
-            fc_docs_remove(docs, list[i]);
-    }
-    fc_run_text_finish(&text);
-    return err;
-}
+enum { SLICE_DOC_COST_BYTES = 256 };
 
 /* Adds the cached sets of a phrase to `sets` and, if `store`, caches the result. */
 static void merge_cached(struct fc_phrase_checks *checks, struct fc_span key,
@@ -148,107 +226,73 @@ static void merge_cached(struct fc_phrase_checks *checks, struct fc_span key,
     pthread_mutex_unlock(&checks->mutex);
 }
 
-/* Loads the phrase's cached `sets`, checks those of `docs` that are not in them yet, and caches the
- * result. Checked documents are removed from `docs`. Returns FC_E_AGAIN when the slice's budget is
- * used up (subset.h). */
-static enum fc_err check_within_budget(struct fc_search_run *run, const struct fc_query_term *term,
-                                       struct fc_span key, struct fc_docs *docs,
-                                       struct fc_docs *sets[FC_TIERS])
+/* Checks those of `docs` that are not in `sets` yet, and adds them. Empties `docs`, or returns
+ * FC_E_AGAIN when the slice's budget is used up. */
+static enum fc_err check_within_slice(struct fc_search_run *run, const struct fc_phrase *phrase,
+                                      struct fc_docs *docs, struct fc_docs *sets[FC_TIERS])
 {
-    struct fc_run_text text = {0};
-    enum fc_err err = FC_OK;
-    uint32_t list[64];
-    merge_cached(run->slice->checks, key, sets, false); /* only load */
+    uint32_t list[PREFETCHED_DOCS];
     fc_docs_minus(docs, sets[CHECKED]);
-    if (fc_docs_count(docs) == 0)
-        return FC_OK;
-
-    while (err == FC_OK) {
-        const size_t count = fc_docs_up(docs, 0, list, sizeof list / sizeof list[0]);
-        if (count == 0)
-            break;
+    for (size_t count; (count = fc_docs_up(docs, 0, list, PREFETCHED_DOCS)) > 0;) {
         fc_run_prefetch_docs(run, list, count, true); /* true: with their contents */
         for (size_t i = 0; i < count; i++) {
-            bool has = false;
-            if (run->slice->bytes_left > 0)
-                err = fc_run_content(run, list[i], &text);
-            else
-                err = FC_E_AGAIN;
-            if (err == FC_OK)
-                err = has_phrase(run, list[i], &text, term, &has);
+            bool occurs = false;
+            const enum fc_err err = run->slice->bytes_left > 0
+                                        ? fc_phrase_occurs(run, phrase, list[i], &occurs)
+                                        : FC_E_AGAIN;
             if (err != FC_OK)
-                break;
-            run->slice->bytes_left -= DOCUMENT_COST_BYTES + (int64_t)text.plain.len;
+                return err;
+            run->slice->bytes_left -= SLICE_DOC_COST_BYTES + (int64_t)run->phrase_text.plain.len;
             fc_docs_remove(docs, list[i]);
             fc_docs_add(sets[CHECKED], list[i]);
-            if (has)
+            if (occurs)
                 fc_docs_add(sets[MATCHING], list[i]);
         }
     }
-    merge_cached(run->slice->checks, key, sets, true); /* store the progress */
-    fc_run_text_finish(&text);
-    return err;
+    return FC_OK;
 }
 
-/* Narrows run->found by one phrase, using the shared cache. A document number stands for the same
+/* Checks all matches for one phrase, using the shared cache. A document number stands for the same
  * content until the index is rebuilt, which changes `run->epoch`. So cached results stay true after
  * a commit, unless a provider's name has changed. */
-static enum fc_err keep_phrase_with_cache(struct fc_search_run *run, struct fc_phrase phrase)
+static enum fc_err check_with_cache(struct fc_search_run *run, struct fc_phrase *phrase)
 {
-    const struct fc_query_term *term = &run->query->terms[phrase.term];
-    /* The cache key. `providers` is a digest that changes with the providers' names. Only the used
-     * part of `text` counts. */
+    /* `providers` is a digest that changes with the providers' names. */
     struct {
         uint64_t epoch, field, providers;
         char text[FC_QUERY_TEXT_BYTES_MAX];
-    } key = {.epoch = run->epoch, .field = term->field};
-    struct fc_docs *docs = NULL, *sets[FC_TIERS] = {fc_docs_create(), fc_docs_create()};
-    memcpy(key.text, fc_run_value(run, term).data, term->len);
-
-    /* Set `docs` to the matches that have all of the phrase's words, and check their texts. */
-    enum fc_err err = FC_E_NOMEM;
-    if (sets[CHECKED] && sets[MATCHING])
-        err = fc_run_words(run, term, NULL, &docs);
-    if (err == FC_OK && field_covers_tier(term->field, FC_TIER_PROVIDER))
+    } key = {.epoch = run->epoch, .field = phrase->field};
+    const struct fc_span used_key = fc_span(&key, sizeof key - sizeof key.text + phrase->text.len);
+    struct fc_docs *docs = fc_docs_and_of(phrase->unchecked, run->found);
+    struct fc_docs *sets[FC_TIERS] = {fc_docs_create(), fc_docs_create()};
+    enum fc_err err = docs && sets[CHECKED] && sets[MATCHING] ? FC_OK : FC_E_NOMEM;
+    memcpy(key.text, phrase->text.data, phrase->text.len);
+    if (err == FC_OK && fc_field_covers_tier(phrase->field, FC_TIER_PROVIDER))
         err = fc_run_places_digest(run, &key.providers);
     if (err == FC_OK) {
-        fc_docs_and(docs, run->found);
-        err = check_within_budget(
-            run, term, fc_span(&key, sizeof key - sizeof key.text + term->len), docs, sets);
+        merge_cached(run->slice->checks, used_key, sets, false);
+        const uint64_t checked = fc_docs_count(sets[CHECKED]);
+        err = check_within_slice(run, phrase, docs, sets);
+        if (fc_docs_count(sets[CHECKED]) > checked)
+            merge_cached(run->slice->checks, used_key, sets, true);
     }
-
-    if (phrase.negated)
-        fc_docs_minus(run->found, sets[MATCHING]);
-    else
-        fc_docs_and(run->found, sets[MATCHING]);
+    if (err == FC_OK) { /* `unchecked` becomes the documents that fail */
+        (phrase->negated ? fc_docs_and : fc_docs_minus)(phrase->unchecked, sets[MATCHING]);
+        fc_docs_minus(run->found, phrase->unchecked);
+    }
     fc_docs_destroy(docs);
     fc_tiers_finish(sets);
     return err;
 }
 
-/* Narrows `run->found` to the documents that satisfy all of the query's phrases. */
-enum fc_err fc_run_phrases(struct fc_search_run *run)
+enum fc_err fc_phrases_check_matches(struct fc_search_run *run)
 {
-    if (run->slice) {
-        enum fc_err err = FC_OK;
-        for (uint32_t i = 0; i < run->phrase_count && err == FC_OK; i++)
-            err = keep_phrase_with_cache(run, run->phrases[i]);
-        return err;
-    }
-
-    /* If the user has selected facet values, `run->open` has the matches without those selections.
-     * Facets are counted on that larger set, so try to check all of it first. */
-    bool checked = false;
     enum fc_err err = FC_OK;
-    if (run->open)
-        err = keep_phrases(run, run->open, &checked);
-    if (err == FC_OK && checked) {
-        fc_docs_and(run->found, run->open);
-        return FC_OK;
-    }
-    if (err == FC_OK)
-        err = keep_phrases(run, run->found, &checked);
-    if (err == FC_OK && !checked)
-        run->result->at_most = true;
-    return err;
+    for (uint32_t i = 0; run->slice && i < run->phrase_count && err == FC_OK; i++)
+        err = check_with_cache(run, &run->phrases[i]);
+    if (run->slice || run->phrase_count == 0)
+        return err;
+    /* Facets from which values were chosen are counted on `open`, the matches without them. */
+    err = check_if_few(run, run->found);
+    return err == FC_OK && run->open ? check_if_few(run, run->open) : err;
 }

@@ -38,6 +38,10 @@ FC_MUST_USE enum fc_err fc_run_typed(struct fc_search_run *run);
  * `typed`, what was typed for it, the answer names the words. */
 FC_MUST_USE enum fc_err fc_run_concept(struct fc_search_run *run, uint16_t concept,
                                        struct fc_span typed, struct fc_unit *unit);
+/* Adds to `unit->alike` the documents with the concept's true synonyms: its words in the languages
+ * in which the query word has that meaning. */
+FC_MUST_USE enum fc_err fc_run_true_synonyms(struct fc_search_run *run, uint16_t concept,
+                                             uint32_t languages, struct fc_unit *unit);
 /* The same for one synonym, unless the query excludes it. */
 FC_MUST_USE enum fc_err fc_run_synonym(struct fc_search_run *run,
                                        const struct fc_concept_word *word, struct fc_span typed,
@@ -101,14 +105,15 @@ static inline bool fc_unit_is_general(const struct fc_unit *unit)
 {
     return unit->concept != FC_CONCEPT_NONE && fc_concept(unit->concept).general;
 }
+/* The documents that have the word or a synonym. A translation in the detail tier, deep in a long
+ * text, is too weak to count. The caller destroys them. NULL: out of memory. */
+struct fc_docs *fc_unit_matches(const struct fc_unit *unit);
 void fc_unit_finish(struct fc_unit *unit);
 /* Adds what `more` has, which is empty then. */
 void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more);
 /* Lets a word rank; the unit's documents are taken over, or freed. */
 void fc_run_take_unit(struct fc_search_run *run, struct fc_unit *unit);
 uint32_t fc_run_rarity(const struct fc_search_run *run, const struct fc_docs *docs);
-/* Takes those out that have a phrase's words but not the phrase. */
-FC_MUST_USE enum fc_err fc_run_phrases(struct fc_search_run *run);
 /* The documents that have a word which names no filter: "storage", but not "certified" or "EU". The
  * caller destroys them. NULL: out of memory. */
 struct fc_docs *fc_run_subject_docs(const struct fc_search_run *run);

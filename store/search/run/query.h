@@ -5,13 +5,14 @@
 
 #include "store/core/replica/replica.h"
 #include "store/search/parse/query_types.h"
-#include "store/search/read/matches.h"
 #include "store/search/read/query_result.h"
+#include "store/search/run/match_check.h"
 
 /* Reads from the open write transaction or from a read transaction of its own. Spans live as long
  * as the result. FC_E_MISSING: this replica keeps no index, or must rebuild it; FC_E_STALE: the
  * cursor is of another query or of an index that was rebuilt: start again; FC_E_FORMAT: it is no
- * cursor; FC_E_BOUND, FC_E_ARG: beyond the limits above; store errors. */
+ * cursor; FC_E_BOUND, FC_E_ARG: beyond the limits above; FC_E_BOUND also for a page with an
+ * `offset` that would be short (FC_QUERY_SHORT_PAGE); store errors. */
 FC_MUST_USE enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *query,
                                      struct fc_query_result **result);
 

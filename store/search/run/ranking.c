@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "store/search/read/sort_by_name.h"
+#include "store/search/run/checked_page.h"
+#include "store/search/run/phrases.h"
 #include "store/search/run/priv.h"
 #include "store/search/views/joint_page.h"
 
@@ -350,12 +352,11 @@ static enum fc_err find_page(struct fc_search_run *run, const struct fc_page_sta
     return FC_E_ARG;
 }
 
-static enum fc_err next_cursor(struct fc_search_run *run, const struct fc_ranked *last,
+static enum fc_err next_cursor(struct fc_search_run *run, struct fc_ranked last,
                                struct fc_buf *next)
 {
-    struct fc_page_start cursor = {.score = last->score, .doc = last->doc};
-    enum fc_err err =
-        by_name(run->query->sort) ? fc_run_name_cursor(run, last->doc, &cursor.name) : FC_OK;
+    struct fc_page_start cursor;
+    const enum fc_err err = fc_page_start_after(run, last, &cursor);
     return err == FC_OK ? write_cursor(run, &cursor, next) : err;
 }
 
@@ -536,6 +537,22 @@ static enum fc_err fill_up(struct fc_search_run *run, uint32_t wanted, struct fc
     return err;
 }
 
+/* Partial hits satisfy the phrases too. */
+static enum fc_err keep_checked(struct fc_search_run *run, struct fc_ranked *list, uint32_t *count)
+{
+    enum fc_err err = FC_OK;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < *count && err == FC_OK; i++) {
+        bool passes = false;
+        if (fc_phrases_may_read(run) || !fc_phrases_is_unchecked(run, list[i].doc))
+            err = fc_phrases_check(run, list[i].doc, &passes);
+        if (passes)
+            list[kept++] = list[i];
+    }
+    *count = kept;
+    return err;
+}
+
 enum fc_err fc_run_page(struct fc_search_run *run, struct fc_ranked **page, uint32_t *count,
                         struct fc_buf *next)
 {
@@ -549,19 +566,28 @@ enum fc_err fc_run_page(struct fc_search_run *run, struct fc_ranked **page, uint
     *page = calloc(2 * (size_t)wanted, sizeof **page);
     if (!*page)
         return FC_E_NOMEM;
-    err = fc_run_joint_page(run, find_page, &cursor, wanted, *page, count);
-    if (err == FC_OK && *count == wanted) {
-        *count = wanted - 1;
-        err = next_cursor(run, &(*page)[*count - 1], next);
+    struct fc_checked_page checked = {.list = *page, .wanted = wanted};
+    if (by_name(run->query->sort) && fc_run_sorts_folded(run))
+        run->result->caveats |= FC_QUERY_FOLDED_ORDER;
+    err = fc_checked_page_find(run, find_page, cursor, &checked);
+    *count = checked.count;
+    if (err == FC_OK && checked.has_more && *count < wanted - 1) {
+        run->result->caveats |= FC_QUERY_SHORT_PAGE;
+        err = offset > 0 ? FC_E_BOUND : FC_OK; /* such a client would skip hits */
     }
+    if (err == FC_OK && checked.has_more)
+        err = next_cursor(run, checked.last, next);
     uint32_t skipped = offset < *count ? offset : *count;
-    bool last = *count < wanted - 1 && (*count > skipped || skipped + cursor.given == 0);
+    bool last = !checked.has_more && *count < wanted - 1 &&
+                (*count > skipped || skipped + cursor.given == 0);
     *count -= skipped;
     memmove(*page, *page + skipped, *count * sizeof **page);
     run->whole = *count;
     if (err == FC_OK && last && run->base && run->query->sort == FC_QUERY_BEST) {
         uint32_t more = 0, room = limit - *count;
         err = room > 0 ? fill_up(run, room, *page + *count, &more) : FC_OK;
+        if (err == FC_OK)
+            err = keep_checked(run, *page + *count, &more);
         *count += run_keep_fillers(run, *page, *count, more);
     }
     return err;

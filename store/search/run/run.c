@@ -7,17 +7,18 @@
 #include "store/derived/views/derived.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/observer.h"
+#include "store/search/parse/machine_ranges.h"
 #include "store/search/read/dated_prices.h"
 #include "store/search/read/facet_display_names.h"
+#include "store/search/read/key_columns.h"
 #include "store/search/read/members.h"
-#include "store/search/read/name_order.h"
 #include "store/search/read/places.h"
 #include "store/search/read/search_run.h"
-#include "store/search/parse/machine_ranges.h"
 #include "store/search/read/sort_by_name.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/read/values.h"
 #include "store/search/run/collapse.h"
+#include "store/search/run/phrases.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/subset.h"
 #include "store/search/thesaurus/slot.h"
@@ -67,15 +68,6 @@ static enum fc_err read_seen(struct fc_search_run *run)
 
 /* -- clauses ----------------------------------------------------------------------------------- */
 
-/* Several words in quotes: whether they follow one another is for the texts to say. */
-static bool is_phrase(const struct fc_query *query, const struct fc_query_term *term)
-{
-    struct fc_word_reader reader = fc_word_reader(fc_span(query->text + term->at, term->len));
-    struct fc_word word;
-    return term->match == FC_QUERY_PHRASE && fc_word_next(&reader, &word) &&
-           fc_word_next(&reader, &word);
-}
-
 /* Documents that hold one of a clause's terms. */
 static enum fc_err clause_docs(struct fc_search_run *run, const struct fc_query_clause *clause,
                                struct fc_unit *unit, struct fc_docs **docs)
@@ -92,6 +84,8 @@ static enum fc_err clause_docs(struct fc_search_run *run, const struct fc_query_
         struct fc_unit more = {0};
         struct fc_docs *term = NULL;
         err = fc_run_term(run, &run->query->terms[number], clause->negated ? NULL : &more, &term);
+        if (err == FC_OK && fc_term_is_phrase(run->query, &run->query->terms[number]))
+            err = fc_phrases_add_term(run, &run->query->terms[number], clause->negated, term);
         if (i == 0) {
             *docs = term;
         } else {
@@ -99,8 +93,6 @@ static enum fc_err clause_docs(struct fc_search_run *run, const struct fc_query_
             fc_docs_destroy(term);
         }
         fc_unit_merge(unit, &more);
-        if (is_phrase(run->query, &run->query->terms[number]))
-            run->phrases[run->phrase_count++] = (struct fc_phrase){number, clause->negated};
     }
     if (clause->negated)
         run->form_count = forms;
@@ -145,7 +137,6 @@ static enum fc_err apply_clause(struct fc_search_run *run, const struct fc_query
 {
     struct fc_unit unit = {.concept = FC_CONCEPT_NONE};
     struct fc_docs *docs = NULL;
-    uint32_t phrases = run->phrase_count;
     fc_run_next_group(run);
     if (clause->count > 0)
         unit.typed = fc_run_keep(run, fc_run_value(run, &run->query->terms[clause->first]));
@@ -154,7 +145,7 @@ static enum fc_err apply_clause(struct fc_search_run *run, const struct fc_query
         err = fc_run_admit_other_currencies(run, clause, docs);
     if (err == FC_OK)
         err = fc_run_judge_flavours(run, clause, docs);
-    if (err == FC_OK && clause->negated && run->phrase_count == phrases)
+    if (err == FC_OK && clause->negated)
         fc_docs_minus(run->found, docs);
     if (err == FC_OK && !clause->negated) {
         unit.weight = fc_run_rarity(run, docs);
@@ -168,7 +159,7 @@ static enum fc_err apply_clause(struct fc_search_run *run, const struct fc_query
     return err;
 }
 
-/* Phrases are looked for in what the clauses before it have found, not in what this one adds. */
+/* What this clause adds need not have the phrases of those before it. */
 static enum fc_err apply_instead(struct fc_search_run *run, const struct fc_query_clause *clause)
 {
     struct fc_unit unit = {0};
@@ -177,8 +168,7 @@ static enum fc_err apply_instead(struct fc_search_run *run, const struct fc_quer
     if (err == FC_OK)
         fc_docs_and(docs, run->seen);
     if (err == FC_OK && fc_docs_count(docs) > 0) {
-        err = run->phrase_count > 0 ? fc_run_phrases(run) : FC_OK;
-        run->phrase_count = 0;
+        fc_phrases_exempt(run, docs);
         fc_docs_or(run->found, docs);
         run->widened = true;
     }
@@ -255,7 +245,7 @@ static enum fc_err find(struct fc_search_run *run, const struct fc_docs *within)
             err = apply_choice(run, &run->query->clauses[i]);
     if (err == FC_OK && within && run->widened)
         fc_docs_and(run->found, within);
-    return err == FC_OK && run->phrase_count > 0 ? fc_run_phrases(run) : err;
+    return err == FC_OK ? fc_phrases_check_matches(run) : err;
 }
 
 /* -- the whole --------------------------------------------------------------------------------- */
@@ -295,7 +285,7 @@ static enum fc_err check(const struct fc_query *query)
         if (clause->chosen && !is_choice(query, clause))
             return FC_E_ARG;
         for (uint16_t k = 0; clause->count > 1 && k < clause->count; k++)
-            if (is_phrase(query, &query->terms[clause->first + k]))
+            if (fc_term_is_phrase(query, &query->terms[clause->first + k]))
                 return FC_E_ARG;
     }
     return FC_OK;
@@ -421,15 +411,23 @@ static enum fc_err answer(struct fc_search_run *run, const struct fc_docs *withi
         err = fc_run_drop_loose(run);
     if (err == FC_OK) {
         fc_run_drop_other_currencies(run);
-        run->result->total = fc_docs_count(run->found);
         run->result->entries = fc_docs_count(run->seen);
-        err = fc_collapse_begin(run, &collapsed);
+        /* A group's best match is not known until all of them are checked. */
+        if (fc_phrases_any_unchecked(run, run->found))
+            run->result->caveats |=
+                fc_query_collapse(run->query) != FC_COLLAPSE_NONE ? FC_QUERY_UNGROUPED : 0;
+        else
+            err = fc_collapse_begin(run, &collapsed);
     }
     if (err == FC_OK)
         err = fc_run_page(run, &page, &count, &next);
     if (err == FC_OK)
         err = fc_run_hits(run, page, count);
     fc_collapse_end(run, collapsed);
+    run->result->total = fc_docs_count(run->found);
+    run->result->at_most |= fc_phrases_any_unchecked(run, run->found);
+    if (run->result->at_most || fc_phrases_any_unchecked(run, run->open))
+        run->result->caveats |= FC_QUERY_INEXACT_COUNTS;
     if (err == FC_OK && run->query->attributes)
         err = fc_run_count_attributes(run);
     if (err == FC_OK)
@@ -457,6 +455,7 @@ static void finish(struct fc_search_run *run)
         fc_docs_destroy(run->needs[i]);
     for (uint32_t i = 0; i < run->property_count; i++)
         fc_docs_destroy(run->properties[i].docs);
+    fc_phrases_finish(run);
     fc_docs_destroy(run->base);
     fc_docs_destroy(run->seen);
     fc_docs_destroy(run->shown);
@@ -488,7 +487,7 @@ static void memory_destroy(void *kept)
     fc_values_destroy(memory->values);
     fc_members_destroy(memory->members);
     fc_cache_finish(&memory->concepts);
-    fc_name_orders_destroy(memory->orders);
+    fc_key_columns_destroy(memory->keys);
     fc_name_walks_destroy(memory->walks);
     fc_unmerged_items_destroy(memory->unmerged);
     fc_cache_finish(&memory->spellings);
@@ -512,7 +511,7 @@ static struct fc_query_memory *memory_of(struct fc_replica *replica)
     fc_cache_init(&memory->filters, &fc_word_cache, replica->budget);
     fc_cache_init(&memory->periods, &fc_periods_cache, replica->budget);
     memory->names_read_max = FC_NAMES_READ_MAX;
-    memory->names_kept_max = FC_NAME_ORDER_DOCS_MAX;
+    memory->names_collated_max = FC_NAMES_COLLATED_MAX;
     memory->names_walked_max = FC_NAMES_WALKED;
     replica->searches.data = memory;
     replica->searches.destroy = memory_destroy;
@@ -689,6 +688,7 @@ static enum fc_err open_matches(struct fc_replica *replica, const struct fc_quer
     }
     fc_run_drop_other_currencies(run);
     matches->count = fc_docs_count(run->found);
+    matches->at_most = fc_phrases_any_unchecked(run, run->found);
     matches->epoch = run->epoch;
     return FC_OK;
 }
@@ -712,6 +712,8 @@ enum fc_err fc_query_page_within(struct fc_replica *replica, const struct fc_que
     uint32_t with_partial;
     enum fc_err err = open_matches(replica, &paged, within, thesaurus, &matches);
     paged.offset = start;
+    if (err == FC_OK) /* the caller has checked the phrases of `within` */
+        fc_phrases_exempt(matches.run, within);
     paged.limit = (uint32_t)*count;
     err = err == FC_OK ? fc_run_page(matches.run, &ranked, &with_partial, &next) : err;
     *count = err == FC_OK ? matches.run->whole : 0;

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "store/index/thesaurus/concepts.h"
+#include "store/search/run/joined_words.h"
 #include "store/search/run/label_synonyms.h"
 #include "store/search/run/priv.h"
 #include "store/search/run/typed_words.h"
@@ -24,7 +25,8 @@ static enum fc_err copy_synonym_docs(const struct fc_unit *from, struct fc_unit 
         if (!to->tiers[place])
             return FC_E_NOMEM;
     }
-    return FC_OK;
+    to->alike = from->alike ? fc_docs_copy(from->alike) : NULL;
+    return from->alike && !to->alike ? FC_E_NOMEM : FC_OK;
 }
 
 /* Returns the word or phrase that starts at word `from`, as it was typed. A word's `phrase_offset`
@@ -115,10 +117,7 @@ static uint32_t weigh_unit(const struct fc_unit *unit, uint32_t rarity, uint32_t
 static enum fc_err require_unit(struct fc_search_run *run, uint32_t phrase_words,
                                 struct fc_unit *unit)
 {
-    /* Unite the sets of the word itself and of its synonyms, except the last: a synonym in the
-     * detail tier, deep in a long text, is too weak for a complete hit. `run->needs` keeps this
-     * union for each word. */
-    struct fc_docs *docs = fc_docs_or_of(unit->tiers, FC_TIERS + FC_TIER_DETAIL);
+    struct fc_docs *docs = fc_unit_matches(unit);
     if (!docs)
         return FC_E_NOMEM;
     run->needs[run->need_count++] = docs;
@@ -141,8 +140,27 @@ static enum fc_err find_synonyms(struct fc_typed_query *typed, size_t i, struct 
     enum fc_err err = fc_run_named(typed->run, name, sense->concept, synonyms);
     if (err == FC_OK && sense->concept != FC_CONCEPT_NONE)
         err = fc_run_concept(typed->run, sense->concept, text, synonyms);
+    if (err == FC_OK && sense->concept != FC_CONCEPT_NONE)
+        err = fc_run_true_synonyms(typed->run, sense->concept, sense->languages, synonyms);
     if (err == FC_OK && sense->broader != FC_CONCEPT_NONE)
         err = fc_run_broader(typed->run, sense->concept, sense->broader, text, synonyms);
+    return err;
+}
+
+/* Words beyond those that are expanded must match as they are. */
+static enum fc_err require_surplus(struct fc_search_run *run, const struct fc_buf *surplus)
+{
+    const struct fc_word *words = (const void *)surplus->data;
+    enum fc_err err = fc_buf_check(surplus);
+    for (size_t i = 0; i < surplus->len / sizeof *words && err == FC_OK; i++) {
+        struct fc_unit unit = {0};
+        err = fc_run_word(run, FC_QUERY_WORD, &words[i], fc_typed_folded_text(&words[i]), &unit);
+        struct fc_docs *docs = fc_unit_matches(&unit);
+        err = err == FC_OK && !docs ? FC_E_NOMEM : err;
+        fc_docs_and(run->found, docs);
+        fc_docs_destroy(docs);
+        fc_unit_finish(&unit);
+    }
     return err;
 }
 
@@ -153,12 +171,14 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
     struct fc_unit synonyms = {0}; /* of the current phrase; each of its words gets a copy */
     struct fc_span text = {0};
     enum fc_err err = fc_typed_read_words(&typed);
+    /* Keep the matches so far. Partial hits, which lack some of the words, are drawn from them. */
+    if (err == FC_OK && typed.count > 0 && !(run->base = fc_docs_copy(run->found)))
+        err = FC_E_NOMEM;
+    if (err == FC_OK)
+        err = require_surplus(run, &typed.surplus);
+    fc_buf_finish(&typed.surplus);
     if (err != FC_OK || typed.count == 0)
         return err;
-    /* Keep the matches so far. Partial hits, which lack some of the words, are drawn from them. */
-    run->base = fc_docs_copy(run->found);
-    if (!run->base)
-        return FC_E_NOMEM;
 
     /* Find the words' meanings in the built-in thesaurus, and then in those that the operator has
      * loaded. */
@@ -193,6 +213,10 @@ enum fc_err fc_run_typed(struct fc_search_run *run)
         unit.typed = text;
         if (err == FC_OK)
             err = find_word(&typed, i, &unit);
+        if (err == FC_OK)
+            err = fc_joined_words_add(&typed, i, &unit);
+        if (err == FC_OK)
+            err = fc_split_word_add(&typed, i, &unit);
         if (err == FC_OK)
             err = require_unit(run, phrase_word_count(&typed, i), &unit);
         fc_unit_finish(&unit);

@@ -361,11 +361,11 @@ static enum fc_err weigh_split(struct fc_search_run *run, struct fc_span word, s
     struct fc_span halves[] = {fc_span(word.data, at), fc_span(word.data + at, word.len - at)};
     enum fc_err err = FC_OK;
     *weight = UINT32_MAX;
-    for (int i = 0; i < 2 && err == FC_OK; i++) {
+    for (int i = 0; i < 2 && err == FC_OK && *weight > 0; i++) {
         struct fc_word_places places;
         err = fc_run_word_places(run, halves[i], &places);
         uint32_t bonus = fc_known_word(halves[i]).languages ? THESAURUS_HALF_BONUS : 0;
-        uint32_t score = places.rows + bonus;
+        uint32_t score = places.rows + fc_unmerged_has_word(run, halves[i]) + bonus;
         if (score < *weight)
             *weight = score;
     }

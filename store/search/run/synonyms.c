@@ -77,8 +77,15 @@ static enum fc_err add_marked_term_docs(struct fc_search_run *run, struct fc_spa
     return add_term_docs(run, fc_span(term, stem.len + 1), tier_count, tiers);
 }
 
-/* Adds the documents with a compound that has this stem as a part. They rank below whole words. */
-static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span stem,
+static enum fc_err keep_language(struct fc_search_run *run, struct fc_span stem, int language,
+                                 struct fc_docs *tiers[FC_TIERS])
+{
+    return fc_run_keep_spoken(run, &(struct fc_spoken_term){stem, 1U << language}, 1, tiers);
+}
+
+/* Adds the documents with a compound that has this stem as a part. They rank below whole words.
+ * `language` is that of the compound, or -1 for any. */
+static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span stem, int language,
                                      struct fc_docs *tiers[FC_TIERS])
 {
     struct fc_docs *parts[FC_TIERS] = {0};
@@ -86,6 +93,8 @@ static enum fc_err add_compound_docs(struct fc_search_run *run, struct fc_span s
     /* The less certain parts count only in the first two tiers: names and keywords. */
     if (err == FC_OK)
         err = add_marked_term_docs(run, stem, FC_TERM_END, FC_TIER_KEYWORD + 1, parts);
+    if (err == FC_OK && language >= 0)
+        err = keep_language(run, stem, language, parts);
     fc_tiers_demote(parts);
     fc_tiers_merge(tiers, parts);
     return err;
@@ -143,23 +152,28 @@ static enum fc_err find_word_docs(struct fc_search_run *run, const struct fc_con
     if (!fc_word_next(&reader, &word))
         return FC_OK;
     struct fc_span folded = fc_span(word.text, word.len);
+    struct fc_stemmer *stemmer = run->index->analyser->stemmer;
     /* If stemming has changed an abbreviation, search for it as it is written. */
     if (is_abbreviation(synonym->text) && !fc_span_eq(folded, term)) {
         enum fc_err err = add_abbreviation_docs(run, folded, tiers);
-        if (err != FC_OK)
-            return err;
-        return drop_urls(run, folded, tiers);
+        if (err == FC_OK)
+            err = keep_language(run, fc_stem(stemmer, synonym->language, folded), synonym->language,
+                                tiers);
+        return err == FC_OK ? drop_urls(run, folded, tiers) : err;
     }
 
     const size_t prefix = required_prefix_length(synonym->language, folded, term);
     enum fc_err err = add_term_docs(run, term, FC_TIERS, tiers);
+    if (err == FC_OK && !fc_tiers_empty(tiers)) /* `term` may be unstemmed, but tags are not */
+        err = keep_language(run, fc_stem(stemmer, synonym->language, folded), synonym->language,
+                            tiers);
     if (err == FC_OK)
         err = drop_urls(run, term, tiers);
     if (err == FC_OK && prefix > 0)
         err = keep_prefix(run, fc_span(word.text, prefix), tiers);
     if (err == FC_OK && fc_language_forms_compounds(synonym->language)) {
-        err = add_compound_docs(
-            run, fc_stem(run->index->analyser->stemmer, synonym->language, folded), tiers);
+        err = add_compound_docs(run, fc_stem(stemmer, synonym->language, folded), synonym->language,
+                                tiers);
     }
     return err;
 }
@@ -195,6 +209,16 @@ static enum fc_err keep_adjacent(struct fc_search_run *run, int language,
     return err;
 }
 
+/* A phrase's term is a stem, or a word whose stem would be too short. */
+static enum fc_err keep_phrase_word_language(struct fc_search_run *run, struct fc_span term,
+                                             int language, struct fc_docs *tiers[FC_TIERS])
+{
+    const struct fc_spoken_term terms[] = {
+        {term, 1U << language},
+        {fc_stem(run->index->analyser->stemmer, language, term), 1U << language}};
+    return fc_run_keep_spoken(run, terms, fc_span_eq(term, terms[1].text) ? 1 : 2, tiers);
+}
+
 /* Finds the documents with a synonym of several words. A document that has all the words in one
  * tier, but not next to each other, counts as a match in the detail tier. That does not apply if
  * one of them is a stop word (fc_small_word) or very short, as in "A&E". */
@@ -218,6 +242,8 @@ static enum fc_err find_phrase_docs(struct fc_search_run *run, int language,
         err = add_term_docs(run, term, FC_TIER_DETAIL, target);
         if (err == FC_OK && fc_language_forms_compounds(language))
             err = add_marked_term_docs(run, term, FC_TERM_PART, FC_TIER_DETAIL, target);
+        if (err == FC_OK && !fc_tiers_empty(target))
+            err = keep_phrase_word_language(run, term, language, target);
         if (i > 0)
             intersect(tiers, with_term);
         fc_tiers_finish(with_term);
@@ -276,10 +302,10 @@ enum fc_err fc_run_synonym_docs(struct fc_search_run *run, const struct fc_conce
 static enum fc_err add_compound_docs_of_all_replicas(struct fc_search_run *run, struct fc_span stem,
                                                      struct fc_docs *tiers[FC_TIERS])
 {
-    enum fc_err err = add_compound_docs(run->parts[0], stem, tiers);
+    enum fc_err err = add_compound_docs(run->parts[0], stem, -1, tiers);
     for (uint32_t i = 1; i < run->part_count && err == FC_OK; i++) {
         struct fc_docs *view_tiers[FC_TIERS] = {0};
-        err = add_compound_docs(run->parts[i], stem, view_tiers);
+        err = add_compound_docs(run->parts[i], stem, -1, view_tiers);
         if (err == FC_OK)
             err = fc_part_lift_all(run->parts[i], view_tiers, tiers, FC_TIERS);
         fc_tiers_finish(view_tiers);

@@ -1,6 +1,7 @@
 /* Documents that hold one term. */
 #include <string.h>
 
+#include "store/derived/offers/rows.h"
 #include "store/model/document/country_set.h"
 #include "store/search/read/names.h"
 #include "store/search/read/places.h"
@@ -202,12 +203,33 @@ static enum fc_err have_words(struct fc_search_run *run, const struct fc_query_t
     return err;
 }
 
+/* The index has the name as it is written, unless that may have been cut. */
+static enum fc_err has_name(struct fc_search_run *run, uint32_t doc, struct fc_span folded,
+                            uint32_t *reads_left, bool *is)
+{
+    enum { UNCUT_BYTES_MAX = FC_INDEX_WRITTEN_BYTES - 5 };
+    char text[FC_QUERY_TEXT_BYTES_MAX + 1];
+    struct fc_span name = {0};
+    uint32_t own = doc;
+    struct fc_search_run *part = fc_run_locate(run, &own);
+    const enum fc_err err = fc_run_written_name(part, own, &name);
+    const struct fc_span start = fc_span(text, fc_fold(name, text, sizeof text));
+    *is = name.len <= UNCUT_BYTES_MAX ? fc_span_eq(start, folded) : fc_span_begins(folded, start);
+    if (err != FC_OK || !*is || name.len <= UNCUT_BYTES_MAX)
+        return err == FC_E_MISSING ? FC_OK : err;
+    if (*reads_left == 0) {
+        run->result->at_most = true;
+        return FC_OK;
+    }
+    --*reads_left;
+    return fc_run_is_named(run, doc, folded, is);
+}
+
 /* Documents whose name is this one, sign for sign; case, accents and blanks do not matter. */
 static enum fc_err run_titled(struct fc_search_run *run, const struct fc_query_term *term,
                               struct fc_docs *docs)
 {
     char folded[FC_QUERY_TEXT_BYTES_MAX], begin[FC_INDEX_NAME_BYTES];
-    uint32_t list[FC_PHRASE_DOCS_MAX];
     struct fc_span value = fc_run_value(run, term);
     struct fc_span name = fc_span(folded, fc_fold(value, folded, sizeof folded));
     struct fc_span kept = fc_span(begin, fc_fold(value, begin, sizeof begin));
@@ -215,16 +237,12 @@ static enum fc_err run_titled(struct fc_search_run *run, const struct fc_query_t
     if (err != FC_OK || name.len == kept.len || fc_docs_count(docs) == 0)
         return err;
     err = have_words(run, term, docs);
-    if (err == FC_OK && fc_docs_count(docs) > FC_PHRASE_DOCS_MAX) {
-        run->result->at_most = true;
-        return FC_OK;
-    }
-    size_t count = err == FC_OK ? fc_docs_up(docs, 0, list, FC_PHRASE_DOCS_MAX) : 0;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
+    uint32_t reads_left = FC_PHRASE_DOCS_MAX;
+    for (struct fc_doc_walk walk = {.docs = docs}; err == FC_OK && fc_doc_walk_next(&walk);) {
         bool is;
-        err = fc_run_is_named(run, list[i], name, &is);
+        err = has_name(run, walk.doc, name, &reads_left, &is);
         if (err == FC_OK && !is)
-            fc_docs_remove(docs, list[i]);
+            fc_docs_remove(docs, walk.doc);
     }
     return err;
 }

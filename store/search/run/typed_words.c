@@ -97,9 +97,12 @@ static enum fc_err is_indexed_prefix(struct fc_typed_query *typed, struct fc_spa
 static void add_word(struct fc_typed_query *typed, const struct fc_word *word,
                      const struct fc_typed_word *source)
 {
-    if (typed->count == FC_EXPANSION_WORDS_MAX)
+    if (typed->count == FC_EXPANSION_WORDS_MAX) {
+        fc_buf_append(&typed->surplus, word, sizeof *word);
         return;
-    typed->senses[typed->count] = (struct fc_expansion_word){.word = *word};
+    }
+    typed->senses[typed->count] =
+        (struct fc_expansion_word){.word = *word, .written = fc_word_case_of(source->text)};
     typed->labels.matches[typed->count].typed = source->text;
     typed->words[typed->count++] = *source;
 }
@@ -163,7 +166,7 @@ static bool is_in_phrase(const struct fc_typed_query *typed, const struct fc_wor
             continue;
         struct fc_word_reader reader = fc_word_reader(fc_run_value(typed->run, term));
         while (count < FC_EXPANSION_WORDS_MAX && fc_word_next(&reader, &words[count].word))
-            count++;
+            words[count++].written = FC_CASE_LOWER;
     }
 
     if (count < 2)

@@ -27,8 +27,9 @@ struct fc_typed_query {
     /* The words' matches in the thesauri that the operator has loaded. */
     struct fc_run_labels labels;
     size_t count;
-    uint32_t languages;   /* a bit for each language that the query may be in */
-    bool is_lone_unknown; /* the query is a single unknown word, which may be a name */
+    struct fc_buf surplus; /* a struct fc_word for each further word; the caller finishes it */
+    uint32_t languages;    /* a bit for each language that the query may be in */
+    bool is_lone_unknown;  /* the query is a single unknown word, which may be a name */
 };
 
 static inline struct fc_span fc_typed_folded_text(const struct fc_word *word)

@@ -74,6 +74,15 @@ void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more)
 {
     for (unsigned place = 0; place < FC_PLACES; place++)
         move_docs(&unit->tiers[place], &more->tiers[place]);
+    move_docs(&unit->alike, &more->alike);
+}
+
+struct fc_docs *fc_unit_matches(const struct fc_unit *unit)
+{
+    struct fc_docs *docs = fc_docs_or_of(unit->tiers, FC_TIERS + FC_TIER_DETAIL);
+    if (docs)
+        fc_docs_or(docs, unit->alike);
+    return docs;
 }
 
 /* 16 times the binary logarithm, rounded down. The mantissa is in [1, 2), with 31 fractional bits;
@@ -126,6 +135,7 @@ void fc_unit_finish(struct fc_unit *unit)
 {
     for (unsigned place = 0; place < FC_PLACES; place++)
         fc_docs_destroy(unit->tiers[place]);
+    fc_docs_destroy(unit->alike);
     *unit = (struct fc_unit){0};
 }
 

@@ -37,10 +37,10 @@ static unsigned tiers_of(enum fc_query_field field)
 /* -- forms of a word --------------------------------------------------------------------------- */
 
 struct forms {
-    struct fc_form list[FC_TYPOS_MAX];
-    uint32_t languages[FC_TYPOS_MAX]; /* whose stem it is: counts in their texts; 0: in all */
-    struct fc_word_places places[FC_TYPOS_MAX]; /* of those that were looked up */
-    bool looked_up[FC_TYPOS_MAX];
+    struct fc_form list[FC_FORMS_AT_ONCE];
+    uint32_t languages[FC_FORMS_AT_ONCE]; /* whose stem it is: counts in their texts; 0: in all */
+    struct fc_word_places places[FC_FORMS_AT_ONCE]; /* of those that were looked up */
+    bool looked_up[FC_FORMS_AT_ONCE];
     uint32_t count;
     bool prefix;
 };
@@ -57,7 +57,7 @@ static void add_form(struct fc_search_run *run, struct forms *forms, struct fc_s
 {
     if (has_form(forms->list, forms->count, text))
         return;
-    if (forms->count == FC_TYPOS_MAX || text.len == 0 || text.len > FC_WORD_BYTES_MAX)
+    if (forms->count == FC_FORMS_AT_ONCE || text.len == 0 || text.len > FC_WORD_BYTES_MAX)
         return;
     struct fc_form *form = &forms->list[forms->count++];
     form->len = (uint8_t)text.len;
@@ -183,8 +183,14 @@ static enum fc_err word_forms(struct fc_search_run *run, struct forms *forms, st
     return stem_forms(run, forms, other, 1u << fc_stem_language("de")); /* "puentes" is no "punt" */
 }
 
-static void pending_typos(struct fc_search_run *run, const struct fc_search_run *part,
-                          struct forms *forms, struct fc_span word, unsigned max)
+static void add_close(struct fc_buf *close, struct fc_span word)
+{
+    fc_buf_append(close, &(uint8_t){(uint8_t)word.len}, 1);
+    fc_buf_append(close, word.data, word.len);
+}
+
+static void pending_typos(const struct fc_search_run *part, struct fc_buf *close,
+                          struct fc_span word, unsigned max)
 {
     for (uint32_t i = 0; i < part->pending_count; i++) {
         struct fc_span items = part->pending[i].terms.items, bytes;
@@ -192,25 +198,25 @@ static void pending_typos(struct fc_search_run *run, const struct fc_search_run 
         while (fc_terms_next(&items, &tag, &bytes))
             if (tag < FC_TIERS && bytes.len > 0 && bytes.len <= FC_WORD_BYTES_MAX &&
                 bytes.data[0] == word.data[0] && fc_word_edits(word, bytes, max) <= max)
-                add_form(run, forms, bytes);
+                add_close(close, bytes);
     }
 }
 
 /* Of names in certificates, which need not stand in any document. */
-static enum fc_err member_typos(struct fc_search_run *run, struct forms *forms, struct fc_span word,
-                                unsigned max)
+static enum fc_err member_typos(struct fc_search_run *run, struct fc_buf *close,
+                                struct fc_span word, unsigned max)
 {
     const struct fc_member_word *words;
     uint32_t count;
     enum fc_err err = fc_run_member_words(run, fc_span(word.data, 1), &words, &count);
     for (uint32_t i = 0; i < count; i++)
         if (fc_word_edits(word, words[i].text, max) <= max)
-            add_form(run, forms, words[i].text);
+            add_close(close, words[i].text);
     return err;
 }
 
 /* Words of the dictionary that are close; the first letter is taken to be right. */
-static enum fc_err typo_forms(struct fc_search_run *run, struct forms *forms, struct fc_span word)
+static enum fc_err typo_forms(struct fc_search_run *run, struct fc_buf *close, struct fc_span word)
 {
     unsigned max = word.len >= 8 ? 2 : word.len >= 4 ? 1 : 0;
     const uint8_t from[2] = {FC_INDEX_WORDS, word.data[0]};
@@ -221,12 +227,12 @@ static enum fc_err typo_forms(struct fc_search_run *run, struct forms *forms, st
         while (fc_kv_scan_next(&scan)) {
             struct fc_span known = fc_span(scan.key.data + 1, scan.key.len - 1);
             if (known.len <= FC_WORD_BYTES_MAX && fc_word_edits(word, known, max) <= max)
-                add_form(run, forms, known);
+                add_close(close, known);
         }
         err = fc_kv_scan_end(&scan);
-        pending_typos(run, part, forms, word, max);
+        pending_typos(part, close, word, max);
     }
-    return err == FC_OK ? member_typos(run, forms, word, max) : err;
+    return err == FC_OK ? member_typos(run, close, word, max) : err;
 }
 
 /* -- text -------------------------------------------------------------------------------------- */
@@ -313,6 +319,24 @@ static enum fc_err all_forms(struct fc_search_run *run, struct forms *forms, uns
     return err;
 }
 
+/* In an entry with several languages, a stem must also stand in the right text. */
+static enum fc_err spoken_forms(struct fc_search_run *run, struct forms *forms, unsigned tiers,
+                                struct fc_unit *unit)
+{
+    struct fc_spoken_term terms[FC_FORMS_AT_ONCE];
+    struct fc_unit own = {0};
+    uint32_t languages = 0;
+    for (uint32_t i = 0; i < forms->count; i++) {
+        terms[i] = (struct fc_spoken_term){form_text(forms, i), forms->languages[i]};
+        languages |= forms->languages[i];
+    }
+    enum fc_err err = all_forms(run, forms, tiers, &own);
+    if (err == FC_OK && languages != 0)
+        err = fc_run_keep_spoken(run, terms, forms->count, own.tiers);
+    fc_unit_merge(unit, &own);
+    return err;
+}
+
 /* Of a short one a chunk's prefixes are enough, where it has them. */
 static enum fc_err prefix_form_chunk(struct fc_search_run *run, struct fc_span form, unsigned tiers,
                                      uint32_t chunk, struct fc_unit *unit)
@@ -357,7 +381,7 @@ static enum fc_err forms_docs_in(struct fc_search_run *run, struct forms *forms,
     /* One there is always, so that a cursor finds as many words that rank as its page had. */
     enum fc_err err = need_tiers(unit, forms->prefix ? tiers : tiers & -tiers);
     if (err == FC_OK && !forms->prefix)
-        return all_forms(run, forms, tiers, unit);
+        return spoken_forms(run, forms, tiers, unit);
     for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
         err = prefix_form_docs(run, form_text(forms, i), tiers, unit);
     return err;
@@ -503,6 +527,35 @@ static enum fc_err written_out_forms(struct fc_search_run *run, struct forms *fo
     return forms->prefix ? FC_OK : stem_forms(run, forms, other, UINT32_MAX);
 }
 
+static enum fc_err term_forms_docs(struct fc_search_run *run, const struct fc_query_term *term,
+                                   struct forms *forms, struct fc_unit *unit)
+{
+    enum fc_err err = forms_docs(run, forms, tiers_of(term->field), unit);
+    bool provider = term->field == FC_QUERY_PROVIDER || term->field == FC_QUERY_ANY;
+    if (err == FC_OK && provider)
+        err = entry_docs(run, forms, unit);
+    return err == FC_OK && provider ? member_docs(run, forms, term->match == FC_QUERY_WORD, unit)
+                                    : err;
+}
+
+/* Adds the words that are close to `forms`, and looks those up whenever they are full. */
+static enum fc_err typo_docs(struct fc_search_run *run, const struct fc_query_term *term,
+                             struct fc_span word, struct forms *forms, struct fc_unit *unit)
+{
+    struct fc_buf close = {0};
+    enum fc_err err = typo_forms(run, &close, word);
+    err = err == FC_OK ? fc_buf_check(&close) : err;
+    for (size_t at = 0; at < close.len && err == FC_OK; at += 1u + close.data[at]) {
+        if (forms->count == FC_FORMS_AT_ONCE) {
+            err = term_forms_docs(run, term, forms, unit);
+            *forms = (struct forms){0};
+        }
+        add_form(run, forms, fc_span(close.data + at + 1, close.data[at]));
+    }
+    fc_buf_finish(&close);
+    return err;
+}
+
 /* `typed` is the word as it stands in the query. */
 static enum fc_err word_docs(struct fc_search_run *run, const struct fc_query_term *term,
                              const struct fc_word *word, struct fc_span typed, struct fc_unit *unit)
@@ -514,16 +567,10 @@ static enum fc_err word_docs(struct fc_search_run *run, const struct fc_query_te
     if (term->match == FC_QUERY_WORD)
         err = word_forms(run, &forms, folded);
     else if (term->match == FC_QUERY_TYPO)
-        err = typo_forms(run, &forms, folded);
+        err = typo_docs(run, term, folded, &forms, unit);
     if (err == FC_OK && (forms.prefix || term->match == FC_QUERY_WORD))
         err = written_out_forms(run, &forms, typed);
-    if (err == FC_OK)
-        err = forms_docs(run, &forms, tiers_of(term->field), unit);
-    bool provider = term->field == FC_QUERY_PROVIDER || term->field == FC_QUERY_ANY;
-    if (err == FC_OK && provider)
-        err = entry_docs(run, &forms, unit);
-    return err == FC_OK && provider ? member_docs(run, &forms, term->match == FC_QUERY_WORD, unit)
-                                    : err;
+    return err == FC_OK ? term_forms_docs(run, term, &forms, unit) : err;
 }
 
 enum fc_err fc_run_word(struct fc_search_run *run, enum fc_query_match match,

@@ -10,8 +10,8 @@
  * run; `ranked.doc` is the joint one. */
 struct candidate {
     struct fc_ranked ranked;
-    uint64_t arrival;       /* its place in the order of arrival.h */
-    size_t key_at, key_len; /* its name's sort key, in the merge's `keys` */
+    uint64_t arrival;    /* its place in the order of arrival.h */
+    struct fc_span name; /* borrowed from the store; only to sort by */
 };
 
 /* The hits from all parts' pages, which are then sorted into one page. */
@@ -19,59 +19,44 @@ struct merge {
     struct fc_search_run *run;
     bool by_name;
     struct fc_collation *collation; /* NULL if names are sorted in folded form, or not at all */
-    struct fc_buf keys;             /* the sort keys of their names, concatenated */
     struct candidate *list;
     size_t count;
 };
 
-/* Orders by name if there are sort keys, and otherwise by score; then by arrival. */
+/* Orders by name or by score, and then by arrival. */
 static int compare_candidates(const void *a, const void *b, void *ctx)
 {
     const struct candidate *left = a, *right = b;
     const struct merge *merge = ctx;
     int order =
         (left->ranked.score > right->ranked.score) - (left->ranked.score < right->ranked.score);
-    if (left->key_len > 0 || right->key_len > 0) {
-        order = fc_span_cmp(fc_span(merge->keys.data + left->key_at, left->key_len),
-                            fc_span(merge->keys.data + right->key_at, right->key_len));
-    }
+    if (merge->collation)
+        order = fc_collation_compare(merge->collation, left->name, right->name);
+    else if (merge->by_name)
+        order = fc_span_cmp(left->name, right->name);
     if (order == 0)
         order = (left->arrival > right->arrival) - (left->arrival < right->arrival);
     return fc_sort_ascends(merge->run->query->sort) ? order : -order;
 }
 
-/* Appends the sort key of a document's name to `merge->keys`. With a collation, the key is computed
- * from the name as written. Otherwise it is the name in the index's row, which is folded to lower
- * case without accents. */
-static enum fc_err add_name_key(struct merge *merge, uint32_t doc)
+/* With a collation, names are compared as written. Otherwise it is the name in the index's row,
+ * which is folded to lower case without accents. */
+static enum fc_err read_name(const struct merge *merge, uint32_t doc, struct fc_span *name)
 {
     struct fc_search_run *part = fc_run_locate(merge->run, &doc);
-    struct fc_index_doc row;
-    enum fc_err err;
-    if (merge->collation)
-        err = fc_run_written_name(part, doc, &row.name);
-    else
-        err = fc_run_doc(part, doc, &row);
-    if (err != FC_OK)
-        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-
-    if (merge->collation)
-        return fc_collation_append_sort_key(merge->collation, row.name, &merge->keys);
-    fc_buf_append(&merge->keys, row.name.data, row.name.len);
-    return fc_buf_check(&merge->keys);
+    struct fc_index_doc row = {0};
+    const enum fc_err err =
+        merge->collation ? fc_run_written_name(part, doc, &row.name) : fc_run_doc(part, doc, &row);
+    *name = row.name;
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
 static enum fc_err add_candidate(struct merge *merge, struct fc_ranked ranked)
 {
     struct candidate *added = &merge->list[merge->count++];
-    *added = (struct candidate){.ranked = ranked, .key_at = merge->keys.len};
-    enum fc_err err = FC_OK;
-    if (merge->by_name)
-        err = add_name_key(merge, ranked.doc);
-    added->key_len = merge->keys.len - added->key_at;
-    if (err != FC_OK)
-        return err;
-    return fc_run_arrival(merge->run, ranked.doc, &added->arrival);
+    *added = (struct candidate){.ranked = ranked};
+    const enum fc_err err = merge->by_name ? read_name(merge, ranked.doc, &added->name) : FC_OK;
+    return err == FC_OK ? fc_run_arrival(merge->run, ranked.doc, &added->arrival) : err;
 }
 
 /* Converts `start` from the joint numbering to the same position in one part's numbering. The
@@ -172,7 +157,6 @@ enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
         list[i] = merge.list[i].ranked;
 
     fc_collation_destroy(merge.collation);
-    fc_buf_finish(&merge.keys);
     free(merge.list);
     return err;
 }

@@ -6,18 +6,13 @@
 #include <string.h>
 
 #include "store/model/document/collation.h"
+#include "tests/support/rng.h"
 
 enum { NAMES_MAX = 8 };
 
 static int compare(const struct fc_collation *collation, const char *a, const char *b)
 {
-    struct fc_buf one = {0}, other = {0};
-    assert_int_equal(fc_collation_append_sort_key(collation, fc_span_str(a), &one), FC_OK);
-    assert_int_equal(fc_collation_append_sort_key(collation, fc_span_str(b), &other), FC_OK);
-    int order = fc_span_cmp(fc_buf_span(&one), fc_buf_span(&other));
-    fc_buf_finish(&one);
-    fc_buf_finish(&other);
-    return order;
+    return fc_collation_compare(collation, fc_span_str(a), fc_span_str(b));
 }
 
 static void names_stand_where_readers_look_for_them(void **state)
@@ -49,51 +44,69 @@ static void names_stand_where_readers_look_for_them(void **state)
     }
 }
 
-static void languages_that_sort_alike_share_an_order(void **state)
-{
-    struct fc_collation *german, *french, *swedish;
-    (void)state;
-    assert_int_equal(fc_collation_create("de", &german), FC_OK);
-    assert_int_equal(fc_collation_create("fr", &french), FC_OK);
-    assert_int_equal(fc_collation_create("sv", &swedish), FC_OK);
-    assert_string_equal(fc_collation_name(german), fc_collation_name(french));
-    assert_string_not_equal(fc_collation_name(german), fc_collation_name(swedish));
-    fc_collation_destroy(german);
-    fc_collation_destroy(french);
-    fc_collation_destroy(swedish);
-}
-
-static void any_text_has_a_key(void **state)
+static void any_text_can_be_compared(void **state)
 {
     char text[2 * FC_COLLATED_BYTES_MAX];
     struct fc_collation *collation;
-    struct fc_buf key = {0}, other = {0};
     (void)state;
     assert_int_equal(fc_collation_create("de", &collation), FC_OK);
     assert_int_equal(compare(collation, "BETA", "beta"), 0);
-    assert_true(compare(collation, "", "a") < 0);
-    assert_int_equal(fc_collation_append_sort_key(collation, fc_span("a\xff\xc3", 3), &key), FC_OK);
-    fc_buf_clear(&key);
-    for (size_t i = 0; i + 1 < sizeof text; i += 2)
-        memcpy(text + i, "\xc3\xbc", 2); /* whose keys are the longest */
-    assert_int_equal(fc_collation_append_sort_key(collation, fc_span(text, sizeof text), &key),
-                     FC_OK);
-    assert_int_equal(
-        fc_collation_append_sort_key(collation, fc_span(text, FC_COLLATED_BYTES_MAX), &other),
-        FC_OK);
-    assert_true(key.len > FC_COLLATED_BYTES_MAX / 2);
-    assert_true(fc_span_eq(fc_buf_span(&key), fc_buf_span(&other)));
-    fc_buf_finish(&key);
-    fc_buf_finish(&other);
+    assert_true(fc_collation_compare(collation, fc_span(NULL, 0), fc_span_str("a")) < 0);
+    assert_true(compare(collation, "a\xff\xc3", "b") < 0);
+    memset(text, 'u', sizeof text);
+    assert_int_equal(fc_collation_compare(collation, fc_span(text, sizeof text),
+                                          fc_span(text, FC_COLLATED_BYTES_MAX)),
+                     0);
     fc_collation_destroy(collation);
+}
+
+static size_t append_pieces(uint64_t *rng, char *text, size_t len)
+{
+    static const char *const pieces[] = {
+        "a",   "A", "aa", "å", "c",        "h",        "ch",       "C", "H",  "d",    "z",   "s",
+        "dzs", "ž", "l",  "·", "j",        "n",        "y",        "g", "ħ",  "i",    "e",   "ß",
+        "ss",  "æ", "ö",  "o", "\xcc\x88", "\xcc\x8a", "\xcc\x86", "и", "й",  "я",    "α",   "ά",
+        "Ω",   " ", "-",  "_", "1",        "9",        "\xc2\xad", "€", "漢", "\xff", "\xc3"};
+    for (uint32_t left = test_rng_below(rng, 5); left > 0; left--) {
+        const char *piece = pieces[test_rng_below(rng, sizeof pieces / sizeof pieces[0])];
+        memcpy(text + len, piece, strlen(piece) + 1);
+        len += strlen(piece);
+    }
+    return len;
+}
+
+static void a_prepared_collation_agrees_with_icu(void **state)
+{
+    static const char *const languages[] = {"bg", "cs", "da", "de", "el", "es", "et",
+                                            "fi", "hr", "hu", "lt", "lv", "mt", "pl",
+                                            "ro", "sk", "sl", "sv", "ja", "th", "tr"};
+    uint64_t rng = 1;
+    (void)state;
+    for (size_t i = 0; i < sizeof languages / sizeof languages[0]; i++) {
+        struct fc_collation *plain, *prepared;
+        assert_int_equal(fc_collation_create(languages[i], &plain), FC_OK);
+        assert_int_equal(fc_collation_create(languages[i], &prepared), FC_OK);
+        assert_int_equal(fc_collation_prepare(prepared), FC_OK);
+        for (unsigned round = 0; round < 50000; round++) {
+            char a[32] = "", b[32];
+            const size_t shared = append_pieces(&rng, a, 0);
+            memcpy(b, a, sizeof b);
+            (void)append_pieces(&rng, a, shared);
+            (void)append_pieces(&rng, b, shared);
+            if (compare(plain, a, b) != compare(prepared, a, b))
+                fail_msg("%s: \"%s\" and \"%s\"", languages[i], a, b);
+        }
+        fc_collation_destroy(plain);
+        fc_collation_destroy(prepared);
+    }
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(names_stand_where_readers_look_for_them),
-        cmocka_unit_test(languages_that_sort_alike_share_an_order),
-        cmocka_unit_test(any_text_has_a_key),
+        cmocka_unit_test(any_text_can_be_compared),
+        cmocka_unit_test(a_prepared_collation_agrees_with_icu),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

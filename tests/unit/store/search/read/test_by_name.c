@@ -129,7 +129,7 @@ static void expect_down(struct world *world, const char *reader, const char *tex
     assert_string_equal(turned, names);
 }
 
-/* From so many on, results have the order of all documents kept, or go by folded names. */
+/* Above these counts, hits are compared by letter weights, and sorted by folded names. */
 static void set_bounds(struct world *world, uint32_t read_max, uint32_t kept_max)
 {
     char found[NAMES_BYTES] = "";
@@ -137,7 +137,7 @@ static void set_bounds(struct world *world, uint32_t read_max, uint32_t kept_max
     (void)next_page(world, &asking, "", 1, found); /* makes what is kept */
     struct fc_query_memory *memory = world->node.replica->searches.data;
     memory->names_read_max = read_max;
-    memory->names_kept_max = kept_max;
+    memory->names_collated_max = kept_max;
 }
 
 /* -- tests ------------------------------------------------------------------------------------- */

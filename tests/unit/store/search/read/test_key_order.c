@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
+#include "store/search/read/key_columns.h"
 #include "store/search/read/key_order.h"
-#include "store/search/read/name_order.h"
 #include "store/search/run/subset.h"
 
 enum { BATCHES = 70, EACH = 3, ALL = BATCHES * EACH, PAGE = 7 }; /* more than the arrivals kept */
@@ -182,7 +182,7 @@ static uint64_t read_middle(struct world *world)
                                 PAGE, sorted));
     assert_memory_equal(cached, sorted, sizeof cached);
     struct fc_key_columns *columns;
-    assert_ok(fc_name_order_key_columns(index.run, &columns));
+    assert_ok(fc_key_columns_open(index.run, &columns));
     uint64_t reads = columns->reads;
     fc_query_matches_close(&index);
     return reads;

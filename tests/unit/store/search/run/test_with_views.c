@@ -425,7 +425,7 @@ static void sort_in_index_order(struct fc_replica *replica)
 {
     struct fc_query_memory *memory = replica->searches.data;
     if (memory)
-        memory->names_kept_max = 10;
+        memory->names_collated_max = 10;
 }
 
 static void cursors_page_through_everything_once(void **state)
