@@ -81,8 +81,8 @@ file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
 # sanitized program takes three times as long to start, so these, with their hundreds of commands or
 # their limits on memory, are among the others.
 set(unsanitized arrival_order bounded_work ces_pointers convert dsp dsp_large edc_crawl http_limits
-    import_large ldes ldes_ring mapping_limits own_labels source_dataspace source_deletions
-    source_events source_large strangers)
+    import_large ldes ldes_ring mapping_limits own_labels phrases source_dataspace
+    source_deletions source_events source_large strangers)
 if(FEDCAT_SANITIZE) # these preload a library, which AddressSanitizer does not allow
     list(FILTER scripts EXCLUDE REGEX "/test_(caveats|clock|clock_alone|clock_jump|dated_prices|future_head|mirrors|snapshot|stale_lists)\\.sh$")
 endif()

@@ -182,6 +182,7 @@ struct progress {
     bool by_verdict, has_rules, has_offers, by_attestation;
     uint64_t pending_verdicts, pending_offers, other_currencies;
     enum fc_issuers_state issuers;
+    uint32_t caveats;
 };
 
 static struct progress get_progress(struct fc_unpack *in, uint32_t fields)
@@ -196,8 +197,11 @@ static struct progress get_progress(struct fc_unpack *in, uint32_t fields)
         progress.by_attestation = fc_unpack_uint(in, 1) == 1;
         progress.issuers = (enum fc_issuers_state)fc_unpack_uint(in, FC_ISSUERS_MALFORMED);
     }
-    if (fields == 15 || fields == 17)
+    if (fields == 15 || fields == 17) {
+        fc_unpack_array(in, 2, 2);
         progress.other_currencies = fc_unpack_uint(in, UINT64_MAX);
+        progress.caveats = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    }
     return progress;
 }
 
@@ -394,6 +398,18 @@ static void print_offers_progress(const struct progress *progress)
                progress->pending_offers, progress->pending_offers == 1 ? "entry" : "entries");
 }
 
+static void print_caveats(uint32_t caveats, bool has_facets)
+{
+    if ((caveats & FC_QUERY_INEXACT_COUNTS) && has_facets)
+        puts("the facets' counts are not exact");
+    if (caveats & FC_QUERY_UNGROUPED)
+        puts("not grouped: too many entries have the phrase's words to check them all");
+    if (caveats & FC_QUERY_FOLDED_ORDER)
+        puts("sorted by the first letters, without accents: there are too many hits for more");
+    if (caveats & FC_QUERY_SHORT_PAGE)
+        puts("checking the phrase took too long to fill this page; the next may have more hits");
+}
+
 static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct shown *shown, uint64_t now_ms, bool asks_about_law)
 {
     const struct fc_query_hit *hit = &shown->hit;
@@ -523,6 +539,7 @@ static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, co
     if (progress.by_verdict)
         search_print_pending(progress.has_rules, progress.pending_verdicts);
     print_offers_progress(&progress);
+    print_caveats(progress.caveats, facets > 0);
     if (next.len > 0 && input->limit > 0)
         printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
     return fc_unpack_end(in);
@@ -583,6 +600,7 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     fc_json_uint(json, "loose_matches", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
     const struct progress progress = get_progress(in, fields);
     fc_search_currencies_json(json, progress.other_currencies);
+    fc_search_limits_json(json, progress.caveats);
     if (progress.by_verdict)
         fc_search_pending_json(json, progress.has_rules, progress.pending_verdicts);
     if (progress.has_offers)

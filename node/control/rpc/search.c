@@ -161,8 +161,11 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
         fc_pack_uint(out, result->by_attestation);
         fc_pack_uint(out, result->issuers);
     }
-    if (costs)
+    if (costs) {
+        fc_pack_array(out, 2);
         fc_pack_uint(out, result->other_currencies);
+        fc_pack_uint(out, result->caveats);
+    }
 }
 
 /* A running node makes it by itself. */
@@ -174,8 +177,8 @@ static enum fc_err explain_index(struct fc_call *call)
         return err == FC_OK ? FC_E_MISSING : err;
     fc_call_say(call,
                 "the search index is being rebuilt, %" PRIu64 " of %" PRIu64
-                " entries so far: try again later",
-                at.done, at.total);
+                " entries so far: try again in %" PRIu64 " s",
+                at.done, at.total, at.seconds_left);
     return FC_E_AGAIN;
 }
 

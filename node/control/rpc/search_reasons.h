@@ -14,10 +14,11 @@ enum fc_ask_level {
      * this level, the client also knows that it supports prices with units, and the facets numbered
      * 19 and higher in fc_facets. */
     FC_ASK_CHECKED,
-    /* Also each hit's monthly cost, attributes, distance, group, origin and list, and the number of
-     * offers in other currencies. The node knows the filters and orders by these. Two more
-     * arguments follow the level: an enum fc_collapse, and the names of the attributes to count.
-     * Their counts follow the facets', with a name after the number 0. */
+    /* Also each hit's monthly cost, attributes, distance, group, origin and list, and a pair of the
+     * number of offers in other currencies and the limits that were reached. The node knows the
+     * filters and orders by these. Two more arguments follow the level: an enum fc_collapse, and
+     * the names of the attributes to count. Their counts follow the facets', with a name after the
+     * number 0. */
     FC_ASK_COSTS,
 };
 

@@ -9,6 +9,8 @@ fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_partici
     fc_page_participant, fc_page_sources, fc_page_source, fc_page_federation, fc_page_take_part;
 
 /* Error pages: 404, and 503 while the search index is unavailable. */
-fc_http_handler fc_page_not_found, fc_page_unavailable;
+fc_http_handler fc_page_not_found;
+/* 503, while the search index is rebuilt. */
+void fc_page_unavailable(struct fc_http_call *call, struct fc_replica *replica);
 
 #endif

@@ -125,7 +125,9 @@ static void put_result(struct fc_html_page *page, const struct fc_readable *read
 
     page->has_results = true;
     put_hits(page, readable, query, result, checks);
-    if (result->hit_count == 0)
+    if (result->caveats & FC_QUERY_SHORT_PAGE)
+        fc_markup(&page->main, page->words, "<p>{search.short_page}</p>\n");
+    else if (result->hit_count == 0)
         fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
 
     if (result->next.len > 0) {
@@ -187,8 +189,8 @@ static void search_and_render(struct fc_html_page *page, const struct fc_readabl
         put_result(page, readable, query, result);
         fc_page_search_notes(page, readable, query, result);
     } else if (err == FC_E_MISSING) { /* not 503, which proxies may replace with their own page */
-        fc_markup(&page->main, page->words,
-                  "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");
+        fc_markup(&page->main, page->words, "<h2>{fault.INDEX.title}</h2>\n");
+        fc_page_index_progress(page, readable->replica);
     }
     if (err == FC_OK && page->feed_query.len > 0)
         summarise_hits(page, result);
@@ -272,7 +274,7 @@ void fc_page_provider(struct fc_http_call *call)
         err = fc_readable_search(&readable, &query, &result);
     if (err == FC_E_MISSING) {
         fc_page_finish(&page);
-        fc_page_unavailable(call);
+        fc_page_unavailable(call, readable.replica);
         return;
     }
     if (err != FC_OK || result->hit_count == 0) {

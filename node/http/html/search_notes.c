@@ -1,5 +1,6 @@
 #include "node/http/html/search_notes.h"
 
+#include "store/index/postings/rebuild.h"
 #include "store/search/parse/machine_ranges.h"
 #include <inttypes.h>
 #include <stdio.h>
@@ -74,8 +75,10 @@ void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *r
     fc_query_note_towns(query, &note);
     if (note.text[0])
         put_town_note(page, &note);
-    if (result->hit_count == 0)
+    if (result->hit_count == 0 && result->next.len == 0)
         put_blocking_filters(page, readable, query);
+    if (result->caveats & FC_QUERY_INEXACT_COUNTS)
+        fc_markup(&page->main, page->words, "<p class=\"small muted\">{search.inexact}</p>\n");
     /* Loose matches were left out: they have only synonyms of the typed words, and only outside
      * their title and keywords. */
     if (result->loose > 0) {
@@ -111,4 +114,23 @@ void fc_page_attestation_notes(struct fc_html_page *page, const struct fc_query_
     }
     if (result->pending_offers > PENDING_IGNORED)
         fc_markup(&page->main, page->words, "<p class=\"small\">{search.pending_offers}</p>\n");
+}
+
+void fc_page_index_progress(struct fc_html_page *page, struct fc_replica *replica)
+{
+    enum { SECONDS_SHOWN_BELOW = 120 };
+    const struct fc_index_progress at = fc_http_retry_after_index(page->call, replica);
+    char done[24], total[24], left[32];
+    (void)snprintf(done, sizeof done, "%" PRIu64, at.done);
+    (void)snprintf(total, sizeof total, "%" PRIu64, at.total);
+    if (at.seconds_left < SECONDS_SHOWN_BELOW)
+        (void)snprintf(left, sizeof left, "%" PRIu64 " s", at.seconds_left);
+    else
+        (void)snprintf(left, sizeof left, "%" PRIu64 " min", (at.seconds_left + 30) / 60);
+    fc_markup(
+        &page->main, page->words,
+        "<p>{fault.INDEX.text}</p>\n"
+        "<p><progress value=\"%s\" max=\"%s\" aria-label=\"{fault.INDEX.title}\"></progress></p>\n"
+        "<p>{fault.INDEX.done} %s / %s. {fault.INDEX.left} %s</p>\n",
+        done, total, done, total, left);
 }

@@ -17,4 +17,7 @@ void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *r
  * that results may be incomplete. */
 void fc_page_attestation_notes(struct fc_html_page *page, const struct fc_query_result *result);
 
+/* Says that the index is being rebuilt, and how far that is. Also sets Retry-After. */
+void fc_page_index_progress(struct fc_html_page *page, struct fc_replica *replica);
+
 #endif

@@ -98,7 +98,7 @@ static enum fc_err skip_entry(struct walker *walker)
     if (walker->skipped++ == SKIPPED_PER_PAGE)
         return FC_E_AGAIN;
     walker->walk->at = walker->current;
-    return FC_OK;
+    return fc_query_matches_are_spent(&walker->matches) ? FC_E_AGAIN : FC_OK;
 }
 
 static enum fc_err visit_entry(void *ctx, const struct fc_entry *entry)
@@ -185,6 +185,14 @@ static enum fc_err visit_document(struct walker *walker, const struct fc_query_d
             return err;
     }
 
+    bool matches = true;
+    if (walker->matches.at_most) {
+        err = fc_query_matches_has(&walker->matches, &document->participant, &document->key_hash,
+                                   &matches);
+        if (err != FC_OK || !matches)
+            return err == FC_OK ? skip_entry(walker) : err;
+    }
+
     fc_buf_clear(row_buf);
     err = fc_replica_entry(walker->replica, &document->participant, &document->key_hash, row_buf,
                            &entry);
@@ -235,7 +243,7 @@ enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
     if (err != FC_OK)
         return err;
 
-    walk->counted = selection->query && !selection->by_time;
+    walk->counted = selection->query && !selection->by_time && !walker.matches.at_most;
     walk->count = walker.matches.count;
     if (should_walk_by_time(&walker))
         err = walk_by_time(&walker);

@@ -133,7 +133,7 @@ static const struct fc_mcp_field suggestion_fields[] = {{.name = "field", .type 
 
 static const struct fc_mcp_field count_fields[] = {
     {"total", FC_MCP_NUMBER, .description = "The number of entries that match in full."},
-    {"at_most", FC_MCP_FLAG, .description = "`total` is an upper bound."},
+    {"at_most", FC_MCP_FLAG, .description = "`total` and any counts are upper bounds."},
     {"other_currencies", FC_MCP_NUMBER,
      .description = "Offers that `monthly` left out for their currency."},
     {"as_of", FC_MCP_ID, .description = "When the least current of the hits' feeds was signed."},
@@ -166,6 +166,9 @@ static void search(struct fc_mcp_run *run)
         fc_json_text(run->result.json, "hint",
                      "No entry matches in full. These hits have only some of the words, or "
                      "related ones: check that they are relevant, or try other words.");
+    else if (!has_hits && fc_json_as_text(fc_json_get(page, "next")))
+        fc_json_text(run->result.json, "hint",
+                     "No entry checked so far has the phrase. Pass `next` as `cursor` to go on.");
     else if (!has_hits && !fc_mcp_run_text(run, "cursor"))
         fc_json_text(run->result.json, "hint",
                      "Nothing matches. Use fewer or broader words, drop a filter, or call "

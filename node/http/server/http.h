@@ -254,6 +254,9 @@ unsigned fc_http_status_of(enum fc_err err);
 /* There is no search index to ask, for it is being made again: how far that is, and when to come
  * back. */
 void fc_http_fail_index(struct fc_http_call *call, struct fc_replica *replica);
+/* Only sets its Retry-After, and returns the progress that it is from. */
+struct fc_index_progress fc_http_retry_after_index(struct fc_http_call *call,
+                                                   struct fc_replica *replica);
 
 /* Sets the ETag, strong, over `tag` (hexadecimal digits, say) and whatever encoding the answer will
  * have. The handler answers 200 either way: of a client that holds that answer it becomes 304, and

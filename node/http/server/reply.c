@@ -255,15 +255,10 @@ static void drop_halves(char *text)
     text[kept] = '\0';
 }
 
-void fc_http_fail(struct fc_http_call *call, unsigned status, const char *code, const char *format,
-                  ...)
+/* `progress` is that of the search index, or NULL. */
+static void reply_fault(struct fc_http_call *call, unsigned status, const char *code,
+                        const char *detail, const struct fc_index_progress *progress)
 {
-    char detail[2304];
-    va_list args;
-    va_start(args, format);
-    vsnprintf(detail, sizeof detail, format, args);
-    va_end(args);
-    drop_halves(detail);
     call->tag[0] = 0;
     const struct fc_http_group *protocol = protocol_of(call);
     struct fc_json *json = fc_json_create();
@@ -278,11 +273,30 @@ void fc_http_fail(struct fc_http_call *call, unsigned status, const char *code, 
     if (problem) {
         fc_json_text(json, "detail", detail);
     }
+    if (progress && !protocol) {
+        fc_json_object(json, "progress");
+        fc_json_uint(json, "done", progress->done);
+        fc_json_uint(json, "total", progress->total);
+        fc_json_uint(json, "seconds_left", progress->seconds_left);
+        fc_json_end(json);
+    }
     if (protocol) {
         protocol->fault(json, detail);
     }
     fc_json_end(json);
     reply_json_as(call, status, protocol ? "application/json" : "application/problem+json", json);
+}
+
+void fc_http_fail(struct fc_http_call *call, unsigned status, const char *code, const char *format,
+                  ...)
+{
+    char detail[2304];
+    va_list args;
+    va_start(args, format);
+    vsnprintf(detail, sizeof detail, format, args);
+    va_end(args);
+    drop_halves(detail);
+    reply_fault(call, status, code, detail, NULL);
 }
 
 void fc_http_fail_err(struct fc_http_call *call, enum fc_err err, const char *what)
@@ -296,17 +310,28 @@ void fc_http_fail_err(struct fc_http_call *call, enum fc_err err, const char *wh
                  what ? ": " : "", fc_err_text(err));
 }
 
-void fc_http_fail_index(struct fc_http_call *call, struct fc_replica *replica)
+struct fc_index_progress fc_http_retry_after_index(struct fc_http_call *call,
+                                                   struct fc_replica *replica)
 {
     struct fc_index_progress at;
+    char seconds[24];
     if (fc_replica_index_progress(replica, &at) != FC_OK) {
-        at = (struct fc_index_progress){0};
+        at = (struct fc_index_progress){.seconds_left = 1};
     }
-    fc_http_set(call, "Retry-After", at.total - at.done > 20000 ? "30" : "5");
-    fc_http_fail(call, 503, "INDEX",
-                 "This node's search index is being rebuilt: %" PRIu64 " of %" PRIu64
-                 " entries so far.",
-                 at.done, at.total);
+    snprintf(seconds, sizeof seconds, "%" PRIu64, at.seconds_left);
+    fc_http_set(call, "Retry-After", seconds);
+    return at;
+}
+
+void fc_http_fail_index(struct fc_http_call *call, struct fc_replica *replica)
+{
+    const struct fc_index_progress at = fc_http_retry_after_index(call, replica);
+    char detail[160];
+    snprintf(detail, sizeof detail,
+             "This node's search index is being rebuilt: %" PRIu64 " of %" PRIu64
+             " entries so far, about %" PRIu64 " s to go.",
+             at.done, at.total, at.seconds_left);
+    reply_fault(call, 503, "INDEX", detail, &at);
 }
 
 /* -- on the way out ---------------------------------------------------------------------------- */

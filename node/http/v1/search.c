@@ -208,6 +208,7 @@ static void reply_result(struct fc_http_call *call, const struct fc_readable *re
     fc_json_uint(json, "truncated_entries", result->truncated);
     fc_json_uint(json, "loose_matches", result->loose);
     fc_search_currencies_json(json, result->other_currencies);
+    fc_search_limits_json(json, result->caveats);
     if (result->by_verdict)
         fc_search_pending_json(json, result->has_rules, result->pending_verdicts);
     fc_search_offers_json(json, result->pending_offers, result->by_attestation, result->issuers);
@@ -229,6 +230,10 @@ static void refuse_run(struct fc_http_call *call, struct fc_replica *replica, en
     } else if (err == FC_E_FORMAT) {
         fc_http_fail(call, 400, "CURSOR",
                      "\"cursor\" must be the \"next\" value of the previous page.");
+    } else if (err == FC_E_BOUND) {
+        fc_http_fail(call, 400, "OFFSET",
+                     "Checking the phrase up to this \"offset\" takes too long. Page with "
+                     "\"cursor\" instead, or narrow the search.");
     } else {
         fc_http_fail_err(call, err, "the search failed");
     }

@@ -101,6 +101,19 @@ void fc_search_currencies_json(struct fc_json *json, uint64_t count)
         fc_json_uint(json, "other_currencies", count);
 }
 
+void fc_search_limits_json(struct fc_json *json, uint32_t caveats)
+{
+    static const char *const names[] = {"inexact_counts", "short_page", "ungrouped",
+                                        "folded_order"};
+    if (caveats == 0)
+        return;
+    fc_json_array(json, "limits_reached");
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (caveats >> i & 1)
+            fc_json_text(json, NULL, names[i]);
+    fc_json_end(json);
+}
+
 void fc_search_offers_json(struct fc_json *json, uint64_t pending, bool by_attestation,
                            enum fc_issuers_state issuers)
 {

@@ -29,6 +29,8 @@ void fc_search_filters_json(struct fc_json *json, const struct fc_query_filter *
                             uint32_t count);
 /* "other_currencies", if a filter `monthly` left out any offer because of its currency. */
 void fc_search_currencies_json(struct fc_json *json, uint64_t count);
+/* "limits_reached", unless there are none: the names of these bits of enum fc_query_caveat. */
+void fc_search_limits_json(struct fc_json *json, uint32_t caveats);
 /* "pending_verdicts" of a search by verdict: null if there are no rules. */
 void fc_search_pending_json(struct fc_json *json, bool has_rules, uint64_t pending);
 /* "pending_offers" and, of a search by attestation, the state of the "issuers". */

@@ -4,9 +4,9 @@ import { acceptLanguage } from "./i18n.js";
 
 export class Problem extends Error {
   /* status 0: the node could not be reached */
-  constructor(status, code, detail) {
+  constructor(status, code, detail, progress) {
     super(detail || code);
-    Object.assign(this, { status, code, detail });
+    Object.assign(this, { status, code, detail, progress });
   }
 }
 
@@ -15,7 +15,7 @@ async function problemOf(answer) {
   try {
     said = await answer.json();
   } catch { /* something between here and the node answered */ }
-  return new Problem(answer.status, said.code ?? "", said.detail ?? "");
+  return new Problem(answer.status, said.code ?? "", said.detail ?? "", said.progress);
 }
 
 async function ask(path, { query, signal, accept } = {}) {

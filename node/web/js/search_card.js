@@ -31,9 +31,9 @@ const goesOn = (text) => new TextEncoder().encode(text).length > 200 && !/\p{P}$
 const alsoFrom = ({ others = [] }) => others.length > 0 && h("p", { class: "small muted others" }, t("hit.others"), ": ",
   others.flatMap((it, i) => [i > 0 && ", ", h("a", { href: entryLink(it.participant, it.key_hash) }, h("bdi", {}, it.participant_name ?? it.key))]));
 
-export function card(hit, names, narrow) {
+export function card(hit, narrow, namesPublisher = true) {
   const called = hit.name?.text || calledBy(hit.kind, offeredBy(hit), hit.key), name = hit.name?.text ? marked(called, hit.name.marks) : [called];
-  const via = names.get(hit.participant)?.name, provider = offeredBy(hit);
+  const via = namesPublisher && hit.participant_name, provider = offeredBy(hit);
   const origin = [provider, providerCountry(hit) && country(hit.country), via && via !== provider && t("hit.via", { name: via })].filter(Boolean);
   return h("li", { class: "card hit" },
     h("div", { class: "row" }, kindBadge(hit.kind), restrictedBadge(hit), stateBadges(hit.warnings), verdictBadge(hit.conforms), offers.includes(hit.kind) && compareButton(hit, called)),

@@ -1,6 +1,6 @@
 /* States, empty places and faults, in words. */
 import { h, icon } from "./dom.js";
-import { date, known, rich, t } from "./i18n.js";
+import { date, known, number, rich, t } from "./i18n.js";
 
 const tones = {
   active: "good", ok: "good", deprecated: "warn", ended: "warn", revoked: "bad", contested: "bad", frozen: "warn",
@@ -120,11 +120,12 @@ export function told({ status = -1, code }) {
 export const typed = (text) => h("q", {}, text);
 export const whyWithheld = ({ by, reason }) => reason && rich(`withheld.${by}`, { reason: typed(reason) });
 
-/* Of "...: 20 of 100 entries so far." (node/http/server/reply.c) how far the search index is. */
-const soFar = /(\d+) of (\d+) entries so far/;
-function made({ code, detail }, title) {
-  const [, done, total] = (code === "INDEX" && soFar.exec(detail ?? "")) || [];
-  return total > 0 && h("progress", { value: done, max: total, "aria-label": title });
+/* How far the node has rebuilt its search index. */
+function made({ progress }, title) {
+  if (!(progress?.total > 0)) return false;
+  const { done, total, seconds_left: left } = progress;
+  return [h("progress", { value: done, max: total, "aria-label": title }),
+    h("p", {}, `${t("fault.INDEX.done")} ${number(done)} / ${number(total)}. ${t("fault.INDEX.left")} ${left < 120 ? `${left} s` : `${Math.round(left / 60)} min`}`)];
 }
 
 /* The same as a part of the page; what the node said stands below where the page has no words for it. */

@@ -166,7 +166,7 @@ export async function open({ place, signal }) {
 
   /** @type {(next: Offers) => void} */
   const appendOffers = (next) => {
-    list.append(...next.hits.map((it) => card(it, new Map())));
+    list.append(...next.hits.map((it) => card(it, undefined, false)));
     replace(foot,
       next.next &&
         h("button",

@@ -1,7 +1,6 @@
 /* Search: as you type, with facets, page after page. */
 import { arrows, h, icon, move, replace, say } from "./dom.js";
 import { known, number, t } from "./i18n.js";
-import { participantNames } from "./api.js";
 import { attestationNotes } from "./attestation_notes.js";
 import { ask, fromAddress, isEmpty, sorts, toAddress, typedSort } from "./search_ask.js";
 import { chips, facetList, mainThemes, typedFilters, valueName } from "./search_facets.js";
@@ -63,7 +62,6 @@ class Search {
     this.more = h("div", { class: "more" });
     this.feed = h("p", { class: "small feed" });
     this.chips = h("ul", { class: "chips", "aria-label": t("search.chosen") });
-    this.names = new Map();
     this.narrow = this.narrow.bind(this);
     this.forms = typedFilters((values) => this.filter(values));
     this.sort = h("select", { class: "field", id: "sort", on: { change: () => this.change({ sort: this.sort.value }) } });
@@ -160,8 +158,7 @@ class Search {
     this.results.setAttribute("aria-busy", "true");
     const asked = this.asked, address = this.address;
     try {
-      const [page, names] = await Promise.all([ask(asked, { signal: running.signal }), participantNames().catch(() => this.names)]);
-      this.names = names;
+      const page = await ask(asked, { signal: running.signal });
       remember(address, page);
       this.show(page);
     } catch (problem) {
@@ -177,10 +174,10 @@ class Search {
     try {
       const more = await ask(this.asked, { cursor: page.next, signal: this.running.signal });
       if (address !== this.address) return;
-      const whole = { ...page, hits: [...page.hits, ...more.hits], next: more.next };
+      const whole = { ...page, hits: [...page.hits, ...more.hits], next: more.next, limits_reached: more.limits_reached };
       remember(address, whole);
       this.page = whole;
-      list.append(...more.hits.map((hit) => list === this.results ? card(hit, this.names, this.narrow) : machineRow(hit, this.narrow)));
+      list.append(...more.hits.map((hit) => list === this.results ? card(hit, this.narrow) : machineRow(hit, this.narrow)));
       this.tail();
       list.children[before]?.querySelector(LINKS)?.focus({ preventScroll: true });
     } catch (problem) {
@@ -213,6 +210,7 @@ class Search {
       page.loose_matches > 0 && h("p", {}, h("button", { type: "button", class: "chip", on: { click: () => this.change({ text: `match:all ${this.asked.text}` }) } },
         `${t("search.loose")} (${number(page.loose_matches)})`)),
       page.other_currencies > 0 && h("p", { class: "small muted" }, `${t("search.other_currencies")} ${number(page.other_currencies)}`),
+      page.limits_reached?.includes("inexact_counts") && h("p", { class: "small muted" }, t("search.inexact")),
       page.truncated_entries > 0 && h("p", { class: "small muted" }, t("search.truncated", { count: number(page.truncated_entries) })));
     replace(this.feed, feedLink(this.address));
     document.title = `${nothing ? t("search.title") : this.asked.text.trim() || told} · fedcat`;
@@ -229,7 +227,7 @@ class Search {
   /* Says how many there are and what was done to the question. What had the focus and is gone leaves it to that. */
   tell(focus) {
     const words = [this.count, this.note, ...this.also.querySelectorAll("p, summary")].map((it) => it.textContent).filter(Boolean);
-    if (this.page.hits.length === 0) words.push(t("search.none"));
+    if (this.page.hits.length === 0) words.push(t(this.page.next ? "search.short_page" : "search.none"));
     clearTimeout(this.telling);
     this.telling = setTimeout(() => { if (this.count.isConnected) say(words.join(". ")); }, QUIET_MS);
     queueMicrotask(() => { if (!focus.isConnected && document.activeElement === document.body) this.count.focus({ preventScroll: true }); });
@@ -237,10 +235,10 @@ class Search {
 
   /* Those that have some of the words stand behind a line that says so. */
   cards(page) {
-    if (this.first) return [h("li", { class: "between muted" }, t("search.new")), ...begin(page.hits).map((hit) => card(hit, this.names, this.narrow))];
+    if (this.first) return [h("li", { class: "between muted" }, t("search.new")), ...begin(page.hits).map((hit) => card(hit, this.narrow))];
     if (areMachines(page.hits.slice(0, 20)) && !page.hits.some((hit) => hit.partial))
       return h("li", {}, machineTable(page.hits, { sort: this.order, sortBy: (sort) => this.change({ sort }), narrow: this.narrow }));
-    const first = page.hits.findIndex((hit) => hit.partial), list = page.hits.map((hit) => card(hit, this.names, this.narrow));
+    const first = page.hits.findIndex((hit) => hit.partial), list = page.hits.map((hit) => card(hit, this.narrow));
     if (first > 0) list.splice(first, 0, h("li", { class: "between muted" }, t("search.partial")));
     return list;
   }
@@ -259,8 +257,8 @@ class Search {
       return;
     }
     const button = page.next && h("button", { class: "button", type: "button", on: { click: (event) => this.next(event.currentTarget) } },
-      t("search.more", { n: Math.max(left, 1) }));
-    replace(this.more, button ?? (page.hits.length > 20 && h("p", { class: "muted small" }, t("search.end", { shown: number(page.hits.length) }))));
+      page.at_most ? t("plain.next") : t("search.more", { n: Math.max(left, 1) }));
+    replace(this.more, page.limits_reached?.includes("short_page") && h("p", {}, t("search.short_page")), button ?? (page.hits.length > 20 && h("p", { class: "muted small" }, t("search.end", { shown: number(page.hits.length) }))));
   }
 
   anew() {
@@ -275,7 +273,7 @@ class Search {
     const asked = problem.status === 400;
     replace(this.more, asked ? empty("info", t("search.unclear"), h("p", {}, t("search.unclear_text")), this.anew()) : fault(problem, () => this.load()));
     if (asked) say(t("search.unclear"));
-    if (problem.code === "INDEX") this.retry = setTimeout(() => this.signal.aborted || this.load(), RETRY_MS);
+    if (problem.code === "INDEX") this.retry = setTimeout(() => this.signal.aborted || this.load(), Math.min(RETRY_MS, 1000 * (problem.progress?.seconds_left ?? Infinity)));
   }
 }
 

@@ -44,6 +44,11 @@ curl -s -o "$SCRATCH/answer" -w '%{http_code} again in %header{retry-after}' "$s
     grep -q '^503 again in [1-9]' || fail "a search is answered: $(cat "$SCRATCH/answer")"
 [ "$(jq -r .code "$SCRATCH/answer")" = INDEX ] || fail "of another kind: $(cat "$SCRATCH/answer")"
 grep -q "of $entries entries so far" "$SCRATCH/answer" || fail "it is not said how far it is"
+[ "$(jq .progress.total "$SCRATCH/answer")" = "$entries" ] || fail "no progress: $(cat "$SCRATCH/answer")"
+[ "$(curl -s -o /dev/null -w '%header{retry-after}' "$search")" = "$(jq .progress.seconds_left "$SCRATCH/answer")" ] ||
+    fail "Retry-After is not the time that is left"
+curl -s "$url/search?q=health" | grep "Entries indexed: [0-9]* / $entries. Estimated time left: [0-9]* s" >/dev/null ||
+    fail "the page does not say how far it is"
 refused 6 "the search index is being rebuilt" fc solo search health
 [ "$(curl -s "$url/metrics" | sed -n 's/^fedcat_index_ready //p')" = 0 ] || fail "no count of it"
 [ "$(curl -s -w '%{http_code}' "$url/readyz")" = $'building the search index\n503' ] || fail "it is ready"
