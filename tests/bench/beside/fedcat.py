@@ -8,23 +8,14 @@ from io import BufferedRWPair
 from pathlib import Path
 
 from beside.place import PATIENCE_S, Spent, allocated_mb, connect
-from beside.searches import FACETS, TOP, Answer
+from beside.searches import FACETS, TOP, Answer, exchange
 from beside.work import WARM, Offers
 
 
 def search(stream: BufferedRWPair, query: str) -> bytes:
-    """The response's body. http.client would take about as long as a fast search."""
-    stream.write(f"GET /v1/search?q={query.replace(' ', '+')}&limit={TOP}&facets={','.join(FACETS)}"
-                 " HTTP/1.1\r\nHost: 127.0.0.1\r\nCache-Control: no-cache\r\n\r\n".encode())
-    stream.flush()
-    status, length = stream.readline(), 0
-    while header := stream.readline().strip():
-        if header.lower().startswith(b"content-length:"):
-            length = int(header.split(b":")[1])
-    body = stream.read(length)
-    if not status.startswith(b"HTTP/1.1 200") or not body:
-        raise RuntimeError(f"fedcat's search for '{query}' failed: {(status + body).decode()}")
-    return body
+    """The response's body."""
+    return exchange(stream, f"GET /v1/search?q={query.replace(' ', '+')}&limit={TOP}"
+                            f"&facets={','.join(FACETS)}")
 
 
 def read_answer(response: bytes) -> Answer:

@@ -7,6 +7,7 @@ import statistics
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable
+from io import BufferedRWPair
 from typing import NamedTuple
 
 FACETS = ("country", "theme", "provider")
@@ -21,6 +22,23 @@ class Answer(NamedTuple):
     total: int
     keys: list[str]
     counts: list[list[int]]  # for each of FACETS, the largest first
+
+
+def exchange(stream: BufferedRWPair, request: str, media_type: str = "",
+             body: bytes = b"") -> bytes:
+    """The body of an HTTP response. http.client would take about as long as a fast search."""
+    headers = f"Content-Type: {media_type}\r\nContent-Length: {len(body)}\r\n" if body else ""
+    stream.write(f"{request} HTTP/1.1\r\nHost: 127.0.0.1\r\nCache-Control: no-cache\r\n"
+                 f"{headers}\r\n".encode() + body)
+    stream.flush()
+    status, length = stream.readline(), 0
+    while header := stream.readline().strip():
+        if header.lower().startswith(b"content-length:"):
+            length = int(header.split(b":")[1])
+    answer = stream.read(length)
+    if not status.startswith(b"HTTP/1.1 20") or not answer:
+        raise RuntimeError(f"{request} failed: {(status + answer).decode()}")
+    return answer
 
 
 def draw(offers: Iterable[bytes]) -> dict[str, list[str]]:
