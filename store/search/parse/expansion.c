@@ -301,6 +301,8 @@ static bool is_stop_word_supported(const struct analysis *analysis, size_t at, i
     struct fc_language_guess others = {0};
     if (analysis->stop_languages[at] & 1U << own_language)
         return true;
+    if (at + 1 == analysis->count && word->len == 1)
+        return false; /* "vitamin e" */
     for (size_t i = 0; i < analysis->count; i++)
         if (i != at)
             fc_language_guess_count(&others, analysis->known[i]);

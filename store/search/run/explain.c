@@ -8,6 +8,7 @@
  * consecutive forms, and `following` in the first counts the others. */
 #include <string.h>
 
+#include "store/index/analyser/hyphenated.h"
 #include "store/search/run/priv.h"
 
 /* The search for one query word in one hit. */
@@ -98,6 +99,18 @@ static void collect_first_letters(struct search *search)
             fc_firsts_add(&search->firsts, (uint8_t)run->forms[i].text[0]);
 }
 
+/* Extends a word by the one after its hyphen, as the index does. `reader` stands after it. */
+static void join_hyphenated(struct fc_span text, struct fc_word_reader reader, struct fc_word *word)
+{
+    struct fc_word next, joined;
+    if (!fc_word_next(&reader, &next) || !fc_is_hyphen_between(text, word->end, next.at) ||
+        !fc_words_join(fc_span(text.data + word->at, next.end - word->at), &joined))
+        return;
+    joined.at = word->at;
+    joined.end = next.end;
+    *word = joined;
+}
+
 /* Finds the first word or phrase of `text` that matches one of the query word's forms. Like the
  * other find_ functions, it returns true if it has filled in the reason. */
 static bool find_in_text(const struct search *search, struct fc_span text, int language)
@@ -111,6 +124,8 @@ static bool find_in_text(const struct search *search, struct fc_span text, int l
             fc_skip_words(&search->firsts, language, &reader);
         if (!fc_word_next(&reader, &word))
             return false;
+        if (search->inside)
+            join_hyphenated(text, reader, &word);
         /* Try each form. A phrase is tried at its first form, and phrase_end checks its other
          * forms. */
         for (uint32_t i = 0; i < run->form_count; i += 1 + run->origins[i].following) {

@@ -33,6 +33,18 @@ static bool is_hyphenated(const struct fc_typed_query *typed, size_t i)
                                 (size_t)(second.data - text.data));
 }
 
+/* Whether the joined word is merely a form of its first part in a language of the catalogue, as
+ * "vitamin e" would be. It would then match every entry that has that part. */
+static bool is_inflection_of_first(const struct fc_typed_query *typed, const struct fc_word *joined,
+                                   size_t first_len)
+{
+    for (int language = 0; language < FC_STEM_LANGUAGES; language++)
+        if (typed->run->languages & 1U << language &&
+            fc_stem(typed->stemmer, language, fc_typed_folded_text(joined)).len <= first_len)
+            return true;
+    return false;
+}
+
 /* Joins the typed word that ends with word `i` to the next one. A typed compound has several. */
 static bool join_to_next(const struct fc_typed_query *typed, size_t i, struct fc_word *joined)
 {
@@ -48,7 +60,7 @@ static bool join_to_next(const struct fc_typed_query *typed, size_t i, struct fc
     memcpy(joined->text + first->len, second->text, second->len);
     joined->len += second->len;
     joined->end = joined->at + joined->len;
-    return true;
+    return !is_inflection_of_first(typed, joined, first->len);
 }
 
 static enum fc_err add_joined(struct fc_typed_query *typed, const struct fc_word *joined,

@@ -36,6 +36,8 @@ cat >catalog.ttl <<END
 :zorb2 a dcat:Dataset; dct:title "Other"@en; dct:description "About zorb quux."@en .
 :zorb3 a dcat:Dataset; dct:title "Zorb‑Quux"@en .
 :apart a dcat:Dataset; dct:title "Quux and zorb"@en .
+:vitamin1 a dcat:Dataset; dct:title "Vitamin E"@de .
+:vitamin2 a dcat:Dataset; dct:title "Vitamin D"@de .
 :post1 a dcat:Dataset; dct:title "e-zine"@en .
 :post2 a dcat:Dataset; dct:title "ezine"@en .
 :k1 a dcat:Dataset; dct:title "Kubernetes"@en .
@@ -79,12 +81,15 @@ child care=care1 care2 care3
 child-care=care1 care2 care3
 zorbquux=zorb1 zorb2 zorb3
 zorb quux=apart zorb1 zorb2 zorb3
+Vitamin E=vitamin1
+vitamin-e=vitamin1
 e-zine=post1 post2
 ezine=post1 post2
 kubernetes=k1 k2 k3 k4 k5 k6 k7
 k8s=k1 k2 k3 k4 k5 k6 k7
 END
 }
+fc solo search ezine | grep -q 'matched name: e-zine' || fail "the hyphenated word is not explained"
 check_all
 fc solo verify >/dev/null
 fc solo reindex >/dev/null 2>&1
