@@ -542,6 +542,8 @@ static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, co
     print_caveats(progress.caveats, facets > 0);
     if (next.len > 0 && input->limit > 0)
         printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
+    else if (at_most && input->limit > 0)
+        puts("no more hits");
     return fc_unpack_end(in);
 }
 
@@ -869,7 +871,8 @@ const struct fc_command fc_command_search = {
                                      "Put -- before the query if it begins with a minus. Results "
                                      "are sorted by relevance "
                                      "unless you add sort:modified, -modified, newest, oldest, "
-                                     "name, -name, monthly, -monthly, price or -price. --follow "
+                                     "name, -name, monthly, -monthly, price, -price or a quantity "
+                                     "such as ram or -vcpu. --follow "
                                      "skips existing entries and prints those that arrive from now "
                                      "on, even across a "
                                      "restart of the node; with --json, one object per line.",

@@ -5,6 +5,7 @@
  * which all links to this search are built. It is empty on the front page. A search fails with
  * FC_E_MISSING while there is no index. */
 #include <ctype.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -124,9 +125,17 @@ static void put_result(struct fc_html_page *page, const struct fc_readable *read
     }
 
     page->has_results = true;
+    if (result->hit_count > 0 && result->total > 0) {
+        char total[24];
+        (void)snprintf(total, sizeof total, "%" PRIu64, result->total);
+        fc_markup(&page->main, page->words, "<p class=\"muted\">{search.results}: %s%s</p>\n",
+                  result->at_most ? "≤ " : "", total);
+    }
     put_hits(page, readable, query, result, checks);
     if (result->caveats & FC_QUERY_SHORT_PAGE)
         fc_markup(&page->main, page->words, "<p>{search.short_page}</p>\n");
+    else if (result->hit_count == 0 && query->cursor.len > 0)
+        fc_markup(&page->main, page->words, "<p>{search.no_more}</p>\n");
     else if (result->hit_count == 0)
         fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
 

@@ -1,13 +1,13 @@
 #include "node/http/html/search_notes.h"
 
-#include "store/index/postings/rebuild.h"
-#include "store/search/parse/machine_ranges.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "node/http/html/page_layout.h"
 #include "node/http/server/readable.h"
+#include "store/index/postings/rebuild.h"
+#include "store/search/parse/machine_ranges.h"
 #include "store/search/read/query_result.h"
 
 /* Whether the query has hits once the clause at this index is removed. */
@@ -48,7 +48,7 @@ static void put_blocking_filters(struct fc_html_page *page, const struct fc_read
         fc_markup(&page->main, page->words, named > 0 ? ", " : "<p>{search.blocking} ");
         named++;
         fc_markup(&page->main, NULL, "<code>%s%s%s%.*s</code>", clause->negated ? "-" : "",
-                  field ? field : "", field && term->len ? ":" : "", (int)term->len,
+                  field ? field : "", field && field[0] && term->len ? ":" : "", (int)term->len,
                   query->text + term->at);
     }
     if (named > 0)
@@ -75,7 +75,7 @@ void fc_page_search_notes(struct fc_html_page *page, const struct fc_readable *r
     fc_query_note_towns(query, &note);
     if (note.text[0])
         put_town_note(page, &note);
-    if (result->hit_count == 0 && result->next.len == 0)
+    if (result->hit_count == 0 && result->next.len == 0 && query->cursor.len == 0)
         put_blocking_filters(page, readable, query);
     if (result->caveats & FC_QUERY_INEXACT_COUNTS)
         fc_markup(&page->main, page->words, "<p class=\"small muted\">{search.inexact}</p>\n");
@@ -121,6 +121,9 @@ void fc_page_index_progress(struct fc_html_page *page, struct fc_replica *replic
     enum { SECONDS_SHOWN_BELOW = 120 };
     const struct fc_index_progress at = fc_http_retry_after_index(page->call, replica);
     char done[24], total[24], left[32];
+    (void)snprintf(left, sizeof left, "%" PRIu64, at.seconds_left);
+    fc_markup(&page->head, NULL,
+              "<noscript><meta http-equiv=\"refresh\" content=\"%s\"></noscript>\n", left);
     (void)snprintf(done, sizeof done, "%" PRIu64, at.done);
     (void)snprintf(total, sizeof total, "%" PRIu64, at.total);
     if (at.seconds_left < SECONDS_SHOWN_BELOW)

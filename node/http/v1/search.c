@@ -232,8 +232,8 @@ static void refuse_run(struct fc_http_call *call, struct fc_replica *replica, en
                      "\"cursor\" must be the \"next\" value of the previous page.");
     } else if (err == FC_E_BOUND) {
         fc_http_fail(call, 400, "OFFSET",
-                     "Checking the phrase up to this \"offset\" takes too long. Page with "
-                     "\"cursor\" instead, or narrow the search.");
+                     "Too many entries must be read to check the phrase up to this \"offset\". "
+                     "Page with \"cursor\" instead, or narrow the search.");
     } else {
         fc_http_fail_err(call, err, "the search failed");
     }

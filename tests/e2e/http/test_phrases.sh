@@ -18,6 +18,14 @@ for words in 'took too long' 'not exact' 'rel="next"'; do
     grep -q "$words" out || fail "the page does not say '$words'"
 done
 ! grep -q 'Nothing matches' out || fail "the page says that nothing matches"
+for _ in $(seq 30); do
+    next=$(sed -n 's/.*rel="next" href="\([^"]*\)".*/\1/p' out | sed 's/&amp;/\&/g')
+    [ -n "$next" ] || break
+    curl -s "http://$address$next" >out
+done
+grep -q 'no more results' out || fail "the last page does not say so"
+curl -s "http://$address/search?q=%22zok+qib%22" | grep 'Results: ≤ [0-9]' >/dev/null ||
+    fail "the page has no total"
 
 # A price list in which every machine has both words, and the cheaper half lacks the phrase.
 awk 'BEGIN {

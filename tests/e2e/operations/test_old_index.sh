@@ -45,8 +45,9 @@ curl -s -o "$SCRATCH/answer" -w '%{http_code} again in %header{retry-after}' "$s
 [ "$(jq -r .code "$SCRATCH/answer")" = INDEX ] || fail "of another kind: $(cat "$SCRATCH/answer")"
 grep -q "of $entries entries so far" "$SCRATCH/answer" || fail "it is not said how far it is"
 [ "$(jq .progress.total "$SCRATCH/answer")" = "$entries" ] || fail "no progress: $(cat "$SCRATCH/answer")"
-[ "$(curl -s -o /dev/null -w '%header{retry-after}' "$search")" = "$(jq .progress.seconds_left "$SCRATCH/answer")" ] ||
-    fail "Retry-After is not the time that is left"
+retry_after=$(curl -s -o "$SCRATCH/answer" -w '%header{retry-after}' "$search")
+[ "$retry_after" = "$(jq .progress.seconds_left "$SCRATCH/answer")" ] || fail "Retry-After is not the time that is left"
+curl -s "$url/search?q=health" | grep 'http-equiv="refresh"' >/dev/null || fail "the page does not retry"
 curl -s "$url/search?q=health" | grep "Entries indexed: [0-9]* / $entries. Estimated time left: [0-9]* s" >/dev/null ||
     fail "the page does not say how far it is"
 refused 6 "the search index is being rebuilt" fc solo search health
