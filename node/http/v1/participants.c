@@ -194,9 +194,12 @@ static void get_participant(struct fc_http_call *call)
 
 /* -- history ----------------------------------------------------------------------------------- */
 
+/* A page ends with the head whose ops pass this size. */
+enum { HISTORY_OPS_BYTES_MAX = 2 * 1024 * 1024 };
+
 struct heads {
     struct fc_json *json;
-    uint64_t left;
+    uint64_t left, ops_bytes;
     fc_version last;
     bool more;
 };
@@ -207,7 +210,7 @@ static enum fc_err add_head(void *ctx, struct fc_span head_record, struct fc_spa
     struct fc_record record;
     struct fc_head head;
     struct fc_ops ops;
-    if (heads->left == 0) {
+    if (heads->left == 0 || heads->ops_bytes >= HISTORY_OPS_BYTES_MAX) {
         heads->more = true;
         return FC_E_AGAIN;
     }
@@ -215,6 +218,7 @@ static enum fc_err add_head(void *ctx, struct fc_span head_record, struct fc_spa
         return FC_E_CORRUPT;
     }
     heads->left--;
+    heads->ops_bytes += ops_bytes.len;
     heads->last = head.version;
     bool known = ops_bytes.data && fc_ops_init(&ops, ops_bytes) == FC_OK;
     fc_show_head_json(heads->json, NULL, &record, &head, known ? &ops : NULL);
