@@ -182,7 +182,7 @@ static void fill_faults(const struct fc_results *results, double *value)
     bool all = true;
     for (uint32_t i = 0; i < results->fault_count; i++) {
         const struct fc_result_fault *fault = &results->faults[i];
-        if (fault->end_us == UINT64_MAX)
+        if (fault->end_us == UINT64_MAX || fault->end_us < results->config.measure_us)
             continue;
         ended++;
         all = all && fault->converged;

@@ -266,12 +266,13 @@ void fc_results_payload(struct fc_results *results, uint64_t at_us, uint32_t fro
     bool held = !delta->flight.have || bit(delta->flight.have, to);
     delta->payloads++;
     interval->payloads++;
-    count_pair(results, from, to);
+    if (delta->measured)
+        count_pair(results, from, to);
     if (!held)
         return;
     delta->duplicates++;
     interval->duplicates++;
-    results->nodes[to].duplicates++;
+    results->nodes[to].duplicates += delta->measured;
 }
 
 /* -- deltas ----------------------------------------------------------------------------------- */
@@ -412,7 +413,7 @@ static void arrive(struct fc_results *results, struct fc_result_delta *delta, ui
     if (!bit(flight->wanted, node))
         return;
     delta->reached++;
-    results->nodes[node].delivered++;
+    results->nodes[node].delivered += delta->measured;
     fc_catch_up_advance(results, at_us, node, index);
     if (index < results->nodes[node].backlog) {
         delta->newcomers++;
