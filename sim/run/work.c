@@ -157,6 +157,7 @@ struct batch {
     char (*keys)[KEY_BYTES];
     uint8_t *contents;
     uint32_t count;
+    uint32_t touched; /* the feed's last so many live entries have an operation already */
     uint64_t content_bytes;
 };
 
@@ -180,21 +181,25 @@ static void add_op(struct fc_run *run, const struct fc_workload_spec *work, uint
                         ? work->content_bytes_max - work->content_bytes
                         : 0;
     uint64_t len = work->content_bytes + fc_rng_below(&run->rng, span + 1);
-    bool deletes = dice < work->delete_ppm && feed->count > 1;
-    bool updates = !deletes && dice < (uint64_t)work->delete_ppm + work->update_ppm && feed->count;
+    uint32_t untouched = feed->count - batch->touched;
+    bool deletes = dice < work->delete_ppm && feed->count > 1 && untouched;
+    bool updates = !deletes && dice < (uint64_t)work->delete_ppm + work->update_ppm && untouched;
     uint32_t serial = feed->next;
     if (deletes || updates) {
-        uint32_t at = (uint32_t)fc_rng_below(&run->rng, feed->count);
+        uint32_t at = (uint32_t)fc_rng_below(&run->rng, untouched);
         serial = feed->live[at];
-        if (deletes)
-            feed->live[at] = feed->live[--feed->count];
+        if (deletes || work->ops > 1) { /* draw without replacement */
+            feed->live[at] = feed->live[untouched - 1];
+            feed->live[untouched - 1] = deletes ? feed->live[--feed->count] : serial;
+        }
+        batch->touched += updates;
     } else if (remember(feed, serial)) {
         feed->next++;
+        batch->touched++;
+    } else {
+        return;
     }
     fc_world_entry_key(feed_index, serial, key);
-    for (uint32_t i = 0; i < batch->count; i++)
-        if (strcmp(batch->keys[i], key) == 0)
-            return; /* one operation for each key */
     uint8_t *content = batch->contents ? batch->contents + batch->content_bytes : NULL;
     *op = (struct fc_world_op){.key = key};
     if (!deletes) {
