@@ -277,6 +277,7 @@ static void print_rest(const struct fc_summary *summary)
     print_value(summary, "clustering", FC_MEASURE_CLUSTERING);
     print_value(summary, "converged after a fault, at most", FC_MEASURE_CONVERGE_MAX_US);
     print_value(summary, "bytes to recover / missing", FC_MEASURE_HEAL_RATIO);
+    print_value(summary, "a decision to every node, maximum", FC_MEASURE_DECISION_MAX_US);
     print_as(summary, "copies of feeds that are up to date", FC_MEASURE_FRESHNESS, "share");
     print_value(summary, "  oldest copy in any sample", FC_MEASURE_AGE_MAX_US);
     print_value(summary, "    within its feed's country", FC_MEASURE_AGE_DOMESTIC_MAX_US);

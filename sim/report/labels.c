@@ -50,6 +50,7 @@ static const struct label_rule measures[] = {
     {"clustering", "Clustering coefficient"},
     {"components", "Connected components"},
     {"converge_max_us", "Convergence time, maximum"},
+    {"decision_max_us", "Spread of a governors' decision, maximum"},
     {"heal_bytes", "Recovery traffic"},
     {"heal_missing", "Data missing after faults"},
     {"heal_ratio", "Recovery traffic / missing data"},

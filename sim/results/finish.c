@@ -202,6 +202,20 @@ static void fill_faults(const struct fc_results *results, double *value)
         value[FC_MEASURE_HEAL_RATIO] = (double)bytes / (double)missing;
 }
 
+static void fill_decisions(const struct fc_results *results, double *value)
+{
+    double slowest_us = NAN;
+    for (uint32_t i = 0; i < results->fault_count; i++) {
+        const struct fc_result_fault *fault = &results->faults[i];
+        if (fault->decisions == 0 || fault->at_us < results->config.measure_us)
+            continue;
+        if (fault->decisions_spread < fault->decisions)
+            return;
+        slowest_us = fmax(slowest_us, (double)(fault->decided_us - fault->at_us));
+    }
+    value[FC_MEASURE_DECISION_MAX_US] = slowest_us;
+}
+
 static void fill_cost(const struct fc_results *results, const struct fc_results_cost *cost,
                       double *value)
 {
@@ -336,6 +350,7 @@ enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
         fc_freshness_summarize(results, summary);
         fill_stores(results, summary->value);
         fill_faults(results, summary->value);
+        fill_decisions(results, summary->value);
         fill_cost(results, cost, summary->value);
         fc_catch_up_summarize(results, summary->value);
         warn_of_limits(results, &summary->warnings);

@@ -91,6 +91,9 @@ struct fc_result_fault {
     uint64_t at_us, end_us, last_us; /* end UINT64_MAX: goes on */
     uint64_t missing_bytes, bytes_before, bytes_newer, bytes;
     bool active, converged;
+    uint32_t decisions,
+        decisions_spread; /* records that it signed, and those that are everywhere */
+    uint64_t decided_us;  /* when the last of those arrived */
 };
 struct fc_result_link {
     uint32_t a, b;

@@ -122,6 +122,10 @@ uint32_t fc_results_fault(struct fc_results *results, uint64_t at_us, const char
                           uint32_t nodes);
 /* It is over (healed, restarted): convergence is measured from here. */
 void fc_results_fault_end(struct fc_results *results, uint64_t at_us, uint32_t fault);
+/* The fault has signed a governors' decision; the decision has reached its last node at this time.
+ */
+void fc_results_decision(struct fc_results *results, uint32_t fault);
+void fc_results_decision_spread(struct fc_results *results, uint64_t at_us, uint32_t fault);
 
 /* -- raw trace -------------------------------------------------------------------------------- */
 

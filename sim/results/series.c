@@ -193,3 +193,19 @@ void fc_results_fault_end(struct fc_results *results, uint64_t at_us, uint32_t i
     fault->active = true;
     results->fault_active++;
 }
+
+void fc_results_decision(struct fc_results *results, uint32_t index)
+{
+    if (index < results->fault_count)
+        results->faults[index].decisions++;
+}
+
+void fc_results_decision_spread(struct fc_results *results, uint64_t at_us, uint32_t index)
+{
+    if (index >= results->fault_count)
+        return;
+    struct fc_result_fault *fault = &results->faults[index];
+    fault->decisions_spread++;
+    if (at_us > fault->decided_us)
+        fault->decided_us = at_us;
+}

@@ -87,7 +87,9 @@
     X(FRESHNESS_DOMESTIC, "freshness_domestic", "1",                                               \
       "share of the copies in their feed's own country that are up to date, over time")            \
     X(AGE_DOMESTIC_MAX_US, "age_domestic_max_us", "us",                                            \
-      "time that a copy in its feed's own country was out of date: maximum")
+      "time that a copy in its feed's own country was out of date: maximum")                       \
+    X(DECISION_MAX_US, "decision_max_us", "us",                                                    \
+      "time from a governors' decision until every running honest node has it: maximum")
 
 enum fc_measure {
 #define FC_MEASURE_ENUM(id, name, unit, text) FC_MEASURE_##id,

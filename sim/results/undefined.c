@@ -33,6 +33,7 @@ const char *fc_measure_why_undefined(const struct fc_summary *summary, enum fc_m
     static const struct {
         const char *pattern, *reason;
     } fixed[] = {
+        {"decision_*", "governors decided nothing, or a decision had not reached every node"},
         {"catch_up_*", "no node completed a catch-up"},
         {"@(rows*|store_*)", "no node with a store was running; light nodes have none"},
         {"cross_border*", "there was no traffic between sites that have a country"},

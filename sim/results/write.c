@@ -171,6 +171,8 @@ static void fault_rows(const struct fc_results *results, uint32_t *next, struct 
         fc_csv_uint_if(out, ended && fault->converged, fault->last_us - fault->end_us);
         fc_csv_uint(out, fault->missing_bytes);
         fc_csv_uint(out, fault->bytes);
+        fc_csv_uint_if(out, fault->decisions > 0 && fault->decisions_spread == fault->decisions,
+                       fault->decided_us - fault->at_us);
         fc_csv_end(out);
     }
 }
@@ -248,7 +250,8 @@ static const struct table tables[] = {
      node_rows},
     {"classes.csv", "class" FC_CLASS_MEASURE_TABLE(CLASS_COLUMN), fc_results_class_rows, true},
     {"links.csv", "a,b,latency_us,payloads_ab,payloads_ba", link_rows},
-    {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes", fault_rows},
+    {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes,decision_us",
+     fault_rows},
     {"catchups.csv", "time_us,node,what,missing,missing_bytes,catch_up_us,received_bytes",
      catch_up_rows, true},
     {"bootstrap.csv", FC_ECLIPSE_COLUMNS, fc_eclipse_write_row, true},

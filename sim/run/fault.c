@@ -90,7 +90,10 @@ static void begin(struct fc_run *run, struct fc_active_fault *fault)
                                      joins ? spec->pick.count : fault->count);
     fc_event_fault(run, "fault", fault);
     fault->begun = true;
+    run->decisions.is_deciding = fc_fault_has(spec->kind, FC_FAULT_DECIDES);
+    run->decisions.fault = fault->number;
     plays[spec->kind](run, fault, FC_PHASE_BEGIN);
+    run->decisions.is_deciding = false;
     if (joins)
         fc_warn(&run->warnings, "join-skipped",
                 spec->pick.count - (fc_fleet_count(&run->fleet) - before),

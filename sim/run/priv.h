@@ -6,6 +6,7 @@
 #include "net/wire/wire.h"
 #include "sim/network/traffic.h"
 #include "sim/run/churn.h"
+#include "sim/run/decisions.h"
 #include "sim/run/fleet.h"
 #include "sim/run/signing.h"
 #include "sim/topology/numbers.h"
@@ -98,6 +99,7 @@ struct fc_run {
 
     struct fc_active_fault **faults;
     uint32_t fault_count, fault_cap;
+    struct fc_decisions decisions;
     struct fc_churner *churners;
     uint32_t churner_count, churner_cap;
     uint8_t *faulty; /* of each node: how many faults keep it down */

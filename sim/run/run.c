@@ -88,8 +88,10 @@ static void on_life(void *ctx, uint32_t node, bool up)
     if (node < run->total)
         fc_results_up(run->results, fc_run_now_us(run), node, up);
     fc_bootstrap_life(run, node, up);
-    if (up)
+    if (up) {
         fc_promise_started(run, node);
+        fc_decisions_on_stored(run, node); /* a newcomer may start with its certificate */
+    }
 }
 
 /* Each node's own, spread over the interval that the protocol gives a federation of this size. */
@@ -262,6 +264,8 @@ static enum fc_err make_fleet(struct fc_run *run)
                      .pushed = on_pushed,
                      .accepted = on_accepted,
                      .signed_head = on_signed,
+                     .handed_in = fc_decisions_on_handed_in,
+                     .stored = fc_decisions_on_stored,
                      .dated = fc_signing_check_date,
                      .gate_evidence = fc_excuses_note_evidence,
                      .life = on_life,
@@ -529,6 +533,7 @@ static void finish(struct fc_run *run)
 {
     fc_work_finish(run);
     fc_fault_finish(run);
+    fc_decisions_finish(&run->decisions);
     fc_lie_finish(run);
     fc_signing_finish(run);
     fc_fleet_finish(&run->fleet);
@@ -568,6 +573,7 @@ enum fc_err fc_run(const struct fc_run_config *config, struct fc_summary *summar
             if (run.scenario->probe)
                 fc_probe(&run);
         }
+        fc_decisions_update(&run);
         err = fc_run_conclude(&run, &start, summary);
     }
     if (err != FC_OK && error->text[0] == 0)

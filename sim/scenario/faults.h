@@ -25,7 +25,8 @@ enum fc_fault_trait {
     /* The fault sets a state of each node, and its end resets that state. Where faults of one kind
      * overlap, a node stays affected until the last of them ends. */
     FC_FAULT_NESTS = 1 << 15,
-    FC_FAULT_GATED = 1 << 16, /* in a run that has it, nodes use the signing gate */
+    FC_FAULT_GATED = 1 << 16,   /* in a run that has it, nodes use the signing gate */
+    FC_FAULT_DECIDES = 1 << 17, /* the spread of the records that it submits is measured */
 };
 
 /* Each row is X(with, id, name, word, traits, description). `with` is an argument of the caller's,
@@ -72,26 +73,34 @@ enum fc_fault_trait {
       "The nodes crash at a `rate` or after each `session`, and restart after `down`")             \
     X(with, TRACE, trace, "trace", FC_WITH_FOR | FC_WITH_PATH,                                     \
       "The nodes go down and come up as listed in a file")                                         \
-    X(with, JOIN, join, "join", FC_WITH_COUNT,                                                     \
+    X(with, JOIN, join, "join", FC_WITH_COUNT | FC_FAULT_DECIDES,                                  \
       "`count` new participants are admitted, with one node each")                                 \
-    X(with, LEAVE, leave, "leave", FC_WITH_COUNT | FC_FAULT_OF_FULL,                               \
+    X(with, LEAVE, leave, "leave", FC_WITH_COUNT | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,            \
       "The `count` earliest joiners leave: governors remove them, and their nodes stop")           \
-    X(with, REVOKE, revoke, "revoke", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,          \
+    X(with, REVOKE, revoke, "revoke",                                                              \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                       \
       "Governors revoke the nodes' operators")                                                     \
-    X(with, REMOVE, remove, "remove", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,          \
+    X(with, REMOVE, remove, "remove",                                                              \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                       \
       "Governors remove the operators' feeds")                                                     \
-    X(with, READMIT, readmit, "readmit", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,       \
+    X(with, READMIT, readmit, "readmit",                                                           \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                       \
       "Governors renew the operators' certificates, which ends a revocation")                      \
-    X(with, RENEW, renew, "renew", FC_WITH_PICK | FC_FAULT_OF_FULL,                                \
+    X(with, RENEW, renew, "renew", FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,             \
       "Governors renew the certificates of operators that are not revoked")                        \
-    X(with, EXPIRE, expire, "expire", FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL,               \
+    X(with, EXPIRE, expire, "expire",                                                              \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                            \
       "The operators' certificates expire. Governors renew them after `for`")                      \
-    X(with, TAKEDOWN, takedown, "takedown", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,    \
+    X(with, TAKEDOWN, takedown, "takedown",                                                        \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                       \
       "Governors take down one document of each operator")                                         \
-    X(with, RECOVER, recover, "recover", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,       \
+    X(with, RECOVER, recover, "recover",                                                           \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                       \
       "The operators' keys are recovered: their feeds open a new incarnation")                     \
-    X(with, ROTATE, rotate, "rotate", FC_FAULT_OF_FULL, "Governors rotate the charter")            \
-    X(with, RIVALS, rivals, "rivals", FC_WITH_FOR | FC_FAULT_OF_FULL | FC_FAULT_MENDED,            \
+    X(with, ROTATE, rotate, "rotate", FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                         \
+      "Governors rotate the charter")                                                              \
+    X(with, RIVALS, rivals, "rivals",                                                              \
+      FC_WITH_FOR | FC_FAULT_OF_FULL | FC_FAULT_MENDED | FC_FAULT_DECIDES,                         \
       "Governors sign two rival charters with the same predecessor; finally all operators pin "    \
       "one")                                                                                       \
     X(with, GOVERN, govern, "govern", FC_WITH_FOR | FC_WITH_RATE | FC_FAULT_OF_FULL,               \

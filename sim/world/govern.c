@@ -103,8 +103,13 @@ static enum fc_err hand_in(void *ctx, struct fc_replica *replica)
 
 enum fc_err fc_world_hand_in(struct fc_world *world, uint32_t at, struct fc_span record)
 {
+    const struct fc_world_observer *observer = &world->config.observer;
     struct handed handed = {record};
-    return fc_world_local(world, at, hand_in, &handed);
+    struct fc_record parsed;
+    enum fc_err err = fc_world_local(world, at, hand_in, &handed);
+    if (err == FC_OK && observer->handed_in && fc_record_parse(record, &parsed) == FC_OK)
+        observer->handed_in(observer->ctx, at, parsed.type, &parsed.hash);
+    return err;
 }
 
 static void must_hand_in(struct fc_world *world, uint32_t at, const struct fc_buf *record)

@@ -94,6 +94,7 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
     }
 
     hide_pace(node);
+    const uint64_t arrivals_before = fc_replica_arrival_mark(node->replica).index;
     enum fc_err err = try_step(node, &event, &effects);
     if (err != FC_OK) {
         fc_world_say(world, "%s: %s; starts afresh", node->name, fc_err_text(err));
@@ -104,6 +105,9 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
         assert(err == FC_OK);
     }
 
+    const struct fc_world_observer *observer = &world->config.observer;
+    if (observer->stored && fc_replica_arrival_mark(node->replica).index != arrivals_before)
+        observer->stored(observer->ctx, index);
     apply_effects(world, node, &effects);
     fc_effects_finish(&effects);
     if (node->up && world->config.gates != FC_WORLD_GATES_OFF)

@@ -26,6 +26,11 @@ struct fc_world_observer {
                      const struct fc_arrival *head);
     /* A head was signed by the world: nobody else can sign. */
     void (*signed_head)(void *ctx, uint32_t owner, fc_version version, const struct fc_hash *hash);
+    /* A record was handed in at a node, which has stored it. */
+    void (*handed_in)(void *ctx, uint32_t node, enum fc_record_type type,
+                      const struct fc_hash *hash);
+    /* A node has stored records from its peers. */
+    void (*stored)(void *ctx, uint32_t node);
     /* A node signed a head or a checkpoint with this date. */
     void (*dated)(void *ctx, uint32_t node, enum fc_record_type type, uint64_t time_ms);
     /* A node's signing gate may be about to weigh what its peers have told it. */
