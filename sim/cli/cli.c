@@ -367,7 +367,14 @@ static uint64_t *seed_list(const char *text, uint32_t *count)
 {
     uint64_t *seeds = calloc(strlen(text) / 2 + 1, sizeof *seeds);
     for (*count = 0; seeds && read_seed(&text, &seeds[*count]); text++) {
-        (*count)++;
+        uint32_t first = 0;
+        while (seeds[first] != seeds[*count])
+            first++;
+        if (first == *count)
+            (*count)++;
+        else
+            fprintf(stderr, "fedcat-sim: warning: seed %llu is listed twice, and counts once\n",
+                    (unsigned long long)seeds[first]);
         if (*text == 0)
             return seeds;
         if (*text != ',')

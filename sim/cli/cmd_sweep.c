@@ -4,6 +4,7 @@
 
 #include "sim/cli/figure_options.h"
 #include "sim/cli/sweep_runner.h"
+#include "sim/sweep/ranges.h"
 
 struct input {
     struct fc_cli_choice choice;
@@ -167,7 +168,9 @@ static void set_seeds(const struct fc_option *option, const char *arg, struct ar
 }
 
 static const struct fc_option table[] = {
-    {"vary", 0, "KEY=V1,V2,...", "Values for a scenario key; repeat --vary for all combinations",
+    {"vary", 0, "KEY=V1,V2,...",
+     "Values for a scenario key, or ranges such as 1..5 and 0%..20%:5%; repeat --vary for all "
+     "combinations",
      FC_CALL(add_vary)},
     {"seeds", 0, "A..B", "Seeds for each combination: 1..10 or 1,5,9 (default: 1..5)",
      FC_CALL(set_seeds)},
@@ -185,7 +188,8 @@ static const struct fc_option table[] = {
      FC_TEXT(options.paths.per_node)},
     {"results", 0, "DIR", "Write all result files of each run to DIR/run-N",
      FC_TEXT(options.paths.results)},
-    {"resume", 0, NULL, "Keep the runs that the output already has, and do only the others",
+    {"resume", 0, NULL,
+     "Keep the runs that the output already has, and do only the others; --seeds may add more",
      FC_FLAG(options.resume)},
     {"quiet", 'q', NULL, "Do not show progress or the table", FC_FLAG(options.quiet)},
     {"figure", 0, "FILE", "Plot the results as SVG, like `fedcat-sim figure`",
@@ -197,7 +201,7 @@ static const struct fc_option table[] = {
 static int run_sweep(struct input *input)
 {
     bool complete;
-    if (!fc_sweep_plan(&input->sweep))
+    if (!fc_sweep_expand_ranges(&input->sweep) || !fc_sweep_plan(&input->sweep))
         return FC_EXIT_USAGE;
     int status = fc_sweep_execute(&input->sweep, &input->choice, &input->options, &complete);
     input->figure.after_sweep = true;

@@ -12,6 +12,7 @@
 #include "sim/sweep/columns.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/means_table.h"
+#include "sim/sweep/more_seeds.h"
 #include "sim/sweep/progress.h"
 #include "sim/sweep/rows.h"
 #include "store/util/append.h"
@@ -321,6 +322,8 @@ static bool prepare(struct runner *runner)
         return fc_fail_memory();
 
     if (options->csv && !fc_sweep_columns(sweep, &runner->columns))
+        return false;
+    if (options->resume && !fc_sweep_add_seeds(sweep, paths))
         return false;
     if (paths->results && !fc_sweep_claim_folder(sweep, paths->results))
         return false;

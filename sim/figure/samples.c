@@ -1,9 +1,11 @@
 #include "sim/figure/samples.h"
 
+#include <inttypes.h>
 #include <math.h>
 
 #include "sim/figure/string_set.h"
 #include "sim/figure/units.h"
+#include "sim/results/repeats.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
 #include "store/util/append.h"
@@ -16,6 +18,7 @@ struct reader {
     struct fc_strings settings;
     /* which runs of each sweep were read, to detect gaps and duplicates */
     struct fc_sweep_coverage coverage;
+    struct fc_repeats repeats;
     struct fc_warnings warnings;
     /* For each measure, whether any run's summary has it, even with the value null. */
     bool known[FC_FIGURE_OPTIONS_MAX];
@@ -86,18 +89,15 @@ static struct fc_sample *find_or_add_sample(struct reader *reader, const struct 
     return ok && at < samples->count ? &samples->list[at] : NULL;
 }
 
-static void read_warnings_and_classes(struct reader *reader, const struct fc_run_row *row)
+static void read_warnings_and_classes(struct reader *reader, const struct fc_summary *run)
 {
-    struct fc_summary run;
-    if (fc_summary_parse(row->text, &run) != FC_OK)
-        return; /* the measures are enough for a figure */
-    if (run.failure[0] != 0)
+    if (run->failure[0] != 0)
         reader->failures++;
-    for (uint32_t i = 0; i < run.warnings.count; i++)
-        fc_warn(&reader->warnings, run.warnings.list[i].code, 1, "%s", run.warnings.list[i].text);
-    fc_class_names_add(&reader->samples->classes, &run);
+    for (uint32_t i = 0; i < run->warnings.count; i++)
+        fc_warn(&reader->warnings, run->warnings.list[i].code, 1, "%s", run->warnings.list[i].text);
+    fc_class_names_add(&reader->samples->classes, run);
     if (!reader->samples->traffic_note)
-        reader->samples->traffic_note = fc_label_traffic_note(&run);
+        reader->samples->traffic_note = fc_label_traffic_note(run);
 }
 
 /* Adds one run's values to its sample, unless --where excludes the run. `row->sweep` is NULL for a
@@ -112,6 +112,18 @@ static bool add_row(void *ctx, const struct fc_run_row *row)
     for (uint32_t i = 0; i < spec->where_count; i++)
         if (!matches_where(row, spec->where[i]))
             return true;
+
+    struct fc_summary run;
+    if (fc_summary_parse(row->text, &run) == FC_OK) { /* else the measures are enough */
+        enum fc_err err = fc_repeats_add(&reader->repeats, &run);
+        if (err == FC_E_KNOWN)
+            return true;
+        if (err == FC_E_CONTESTED)
+            return fc_fail("%s:%" PRIu64 ": " FC_REPEATS_CONFLICT, row->path, row->line);
+        if (err != FC_OK)
+            return fc_fail_memory();
+        read_warnings_and_classes(reader, &run);
+    }
 
     struct fc_sample *sample = find_or_add_sample(reader, row);
     if (!sample)
@@ -132,7 +144,6 @@ static bool add_row(void *ctx, const struct fc_run_row *row)
         reader->known[i] = reader->known[i] || !isnan(number) || kind == FC_JSON_NULL;
     }
     sample->runs++;
-    read_warnings_and_classes(reader, row);
     return true;
 }
 
@@ -185,6 +196,7 @@ static bool check_and_sort(struct reader *reader)
 
     if (fc_coverage_missing(&reader->coverage, missing, sizeof missing))
         (void)fc_fail("warning: %s", missing);
+    fc_repeats_warn(&reader->repeats, stderr);
     if (reader->failures > 0)
         (void)fc_fail("warning: %u of the plotted runs violated an invariant", reader->failures);
     if (!spec->after_sweep)
@@ -204,6 +216,7 @@ bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths
     ok = ok && check_and_sort(&reader);
     fc_strings_finish(&reader.settings);
     fc_coverage_finish(&reader.coverage);
+    fc_repeats_finish(&reader.repeats);
     return ok;
 }
 

@@ -71,9 +71,11 @@ enum fc_err fc_join_add(struct fc_join *join, struct fc_span text, uint32_t *lin
         if (!fc_list_room_of(join->runs, join->run_count))
             return FC_E_NOMEM;
         enum fc_err err = fc_summary_parse(row, &join->runs[join->run_count]);
-        if (err != FC_OK)
+        if (err == FC_OK)
+            err = fc_repeats_add(&join->repeats, &join->runs[join->run_count]);
+        if (err != FC_OK && err != FC_E_KNOWN)
             return err;
-        join->run_count++;
+        join->run_count += err == FC_OK;
     }
     return FC_OK;
 }
@@ -201,6 +203,7 @@ void fc_join_write_csv(const struct fc_join *join, struct fc_buf *out)
 
 void fc_join_finish(struct fc_join *join)
 {
+    fc_repeats_finish(&join->repeats);
     free(join->runs);
     free(join->groups);
     memset(join, 0, sizeof *join);

@@ -3,7 +3,7 @@
 #ifndef FC_SIM_JOIN_H
 #define FC_SIM_JOIN_H
 
-#include "sim/results/summary.h"
+#include "sim/results/repeats.h"
 
 struct fc_figure {
     uint32_t count; /* runs that have the value; what follows is NAN where it is not defined */
@@ -25,10 +25,11 @@ struct fc_join {
     struct fc_summary *runs;      /* owned, in the order of the input */
     struct fc_join_group *groups; /* in the order of their first run */
     uint32_t run_count, group_count;
+    struct fc_repeats repeats; /* left out of `runs` */
 };
 enum { FC_JOIN_RUNS_MAX = 20000 };
 /* Adds the summaries of a text of JSON lines; empty lines are fine. On failure `line` (from 1) says
- * where. FC_E_JSON, FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
+ * where. FC_E_JSON, FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM; FC_E_CONTESTED as in repeats.h. */
 FC_MUST_USE enum fc_err fc_join_add(struct fc_join *join, struct fc_span json_lines,
                                     uint32_t *line);
 /* Groups and figures of all that was added. FC_E_NOMEM. */

@@ -263,7 +263,9 @@ static enum fc_err add_summaries(const char *path, bool is_dir, struct fc_join *
             path, path);
     if (err == FC_OK) {
         err = fc_join_add(join, fc_buf_span(&text), &line);
-        if (err != FC_OK)
+        if (err == FC_E_CONTESTED)
+            (void)fc_error_set(error, err, "%s:%u: " FC_REPEATS_CONFLICT, from, (unsigned)line);
+        else if (err != FC_OK)
             (void)fc_error_set(error, err, "%s:%u: not a run summary: %s", from, (unsigned)line,
                                fc_err_text(err));
         find_scenario(fc_buf_span(&text), scenario);
@@ -307,6 +309,7 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
     if (err == FC_OK && join.run_count == 0)
         err = fc_error_set(error, FC_E_MISSING, "%s: contains no runs", paths[0]);
     if (err == FC_OK) {
+        fc_repeats_warn(&join.repeats, stderr);
         add_string(out, "{\"version\":", FEDCAT_VERSION);
         fc_buf_text(out, one ? ",\"kind\":\"run\"," : ",\"kind\":\"sweep\",");
         add_measures(&join, !one, out);

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "sim/results/build.h"
+#include "sim/results/summary.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
 #include "store/util/list.h"
@@ -25,7 +26,9 @@ struct record { /* a run that has a row */
     uint32_t run;
     struct range ranges[FILES];  /* its bytes in each file */
     struct fc_checksum per_node; /* what its per-node rows must hash to */
-    bool complete;               /* the run is present in every output that was requested */
+    struct fc_checksum
+        command;   /* of the command that repeats it, which names its settings and seed */
+    bool complete; /* the run is present in every output that was requested */
 };
 
 struct recovery {
@@ -50,7 +53,7 @@ bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
 
     struct fc_buf found = {0};
     struct fc_span id = fc_span_str(sweep->id.hex);
-    char *path = fc_path_join(results, "sweep-id");
+    char *path = fc_path_join(results, FC_SWEEP_CLAIM_FILE);
     /* Create the file only if it does not exist yet. */
     enum fc_err err = path ? fc_file_write(path, id, 0644, true) : FC_E_NOMEM;
     if (err == FC_E_KNOWN) /* the file exists */
@@ -61,6 +64,12 @@ bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
     fc_buf_finish(&found);
     free(path);
     return ok;
+}
+
+static struct fc_checksum checksum_of_command(const struct fc_json_value *summary)
+{
+    const char *command = fc_json_get_text(summary, "command");
+    return fc_checksum_of(fc_span_str(command ? command : ""));
 }
 
 /* Checks that a row belongs to this sweep, shard and build, and remembers where it is in the
@@ -74,7 +83,8 @@ static bool add_record(void *ctx, const struct fc_run_row *row)
     uint32_t index;
     if (strcmp(row->sweep_id, sweep->id.hex) != 0 || row->runs != sweep->runs)
         return fc_fail("%s holds a different sweep: the scenario, an input file, the values or the "
-                       "seeds differ; repeat the original command, or choose another file",
+                       "seeds differ; repeat the original command (new seeds may follow its own), "
+                       "or choose another file",
                        row->path);
     if (!fc_sweep_in_shard(sweep, row->run))
         return fc_fail("%s holds run %u, which is not in shard %u/%u; repeat the original --shard",
@@ -90,6 +100,7 @@ static bool add_record(void *ctx, const struct fc_run_row *row)
         return fc_fail_memory();
     struct record *record = &recovery->records[recovery->count++];
     *record = (struct record){.run = row->run, .ranges[ROWS] = {row->offset, row->text.len}};
+    record->command = checksum_of_command(row->json);
     snprintf(record->per_node.hex, sizeof record->per_node.hex, "%s", per_node ? per_node : "");
     return true;
 }
@@ -152,11 +163,19 @@ static bool scan_per_node(struct recovery *recovery, const char *path)
     return ok;
 }
 
-static bool has_folder(const struct fc_sweep *sweep, const char *results, uint32_t run)
+/* The folder may hold another run, if adding seeds was interrupted. */
+static bool has_folder(const struct fc_sweep *sweep, const char *results,
+                       const struct record *record)
 {
-    char *folder = fc_sweep_folder(sweep, results, run);
+    struct fc_buf text = {0};
+    struct fc_json_value *json = NULL;
+    char *folder = fc_sweep_folder(sweep, results, record->run);
     char *summary = folder ? fc_path_join(folder, "summary.json") : NULL;
-    bool found = summary && access(summary, R_OK) == 0;
+    bool found = summary && fc_file_read(summary, FC_SUMMARY_LINE_MAX, &text) == FC_OK &&
+                 fc_json_parse(fc_buf_span(&text), &json, NULL) == FC_OK &&
+                 strcmp(checksum_of_command(json).hex, record->command.hex) == 0;
+    fc_json_free(json);
+    fc_buf_finish(&text);
     free(summary);
     free(folder);
     return found;
@@ -225,7 +244,7 @@ bool fc_sweep_recover(const struct fc_sweep *sweep, const struct fc_sweep_paths 
     for (uint32_t i = 0; ok && i < recovery.count; i++) {
         struct record *record = &recovery.records[i];
         record->complete = (!paths->per_node || record->ranges[PER_NODE].len > 0) &&
-                           (!paths->results || has_folder(sweep, paths->results, record->run));
+                           (!paths->results || has_folder(sweep, paths->results, record));
     }
 
     if (ok)

@@ -6,6 +6,8 @@
 
 /* The outputs of a sweep: the summaries, the per-node table and the folder of results. Those that
  * are not wanted are NULL. */
+#define FC_SWEEP_CLAIM_FILE "sweep-id" /* in a results folder: the id of its sweep */
+
 struct fc_sweep_paths {
     const char *rows, *per_node, *results;
 };
