@@ -115,7 +115,7 @@
     const view = { role: views.has("median") ? "median" : "states", index: 0 };
     const onGround = kind === "europe" ? { coordinateSystem: "geo" } : {};
 
-    const symbols = { up: "circle", behind: "diamond", down: "circle", has: "circle", waits: "circle", publisher: "pin" }, hollow = ["down", "waits"];
+    const symbols = { up: "circle", behind: "diamond", down: "circle", has: "circle", waits: "circle", publisher: "pin", dishonest: "triangle" }, hollow = ["down", "waits"];
     const scatter = (name, list, symbol, colour, more = {}) => ({ /* hollow: filled with the ground */
       name, type: "scatter", ...onGround, symbol: symbols[symbol], symbolSize: size, silent: false, progressive: 0,
       itemStyle: hollow.includes(symbol) ? { color: Report.colours().card, borderColor: colour, borderWidth: size > 4 ? 1.5 : 1 } : { color: colour, opacity: 0.95 }, data: list.map((node) => ({ value: points.get(node), node })), z: 4, ...more,
@@ -129,25 +129,31 @@
       }, data: pairs.map(() => [0, 0]), encode: { x: -1, y: -1 } }),
     });
 
+    /* Nothing is measured for dishonest nodes, so they are neither up to date nor waiting. */
+    const dishonest = new Set(nodes.filter((it) => it.honest === 0).map((it) => it.node));
+    const honest = nodes.map((it) => it.node).filter((node) => !dishonest.has(node));
+    const attackers = (colours) => dishonest.size > 0 ? [scatter("dishonest", [...dishonest], "dishonest", colours.series[2], { symbolSize: size * 1.4, z: 5 })] : [];
     function states(colours) {
-      const state = past.at(view.index), of = (name) => nodes.map((it) => it.node).filter((node) => state.get(node) === name);
+      const state = past.at(view.index), of = (name) => honest.filter((node) => state.get(node) === name);
       return [
         lines("links", links.map((it) => [it.a, it.b]), colours.muted, nodes.length > 300 ? 0.1 : 0.16, 1),
         scatter("up", of("up"), "up", colours.series[0]),
         scatter("behind", of("behind"), "behind", colours.series[1], { symbolSize: size * 1.5, z: 5 }),
         scatter("down", of("down"), "down", colours.muted),
+        ...attackers(colours),
       ];
     }
     function way(colours) {
       const { arrivals, times } = views.get(view.role), now = times[view.index];
       const here = arrivals.filter((it) => it.after_us <= now && points.has(it.node));
       const publisher = deltas.get(arrivals[0].delta)?.node, have = new Set(here.map((it) => it.node));
-      const waiting = nodes.map((it) => it.node).filter((node) => !have.has(node) && node !== publisher);
+      const waiting = honest.filter((node) => !have.has(node) && node !== publisher);
       return [
         lines("links", links.map((it) => [it.a, it.b]), colours.muted, 0.1, 1),
         lines("sent over", here.filter((it) => it.from !== null && points.has(it.from)).map((it) => [it.from, it.node]), colours.series[0], 0.55, 1.5, { z: 3 }),
         scatter("has it", here.map((it) => it.node), "has", colours.series[0]),
         scatter("waits", waiting, "waits", colours.muted),
+        ...attackers(colours),
         scatter("publisher", points.has(publisher) ? [publisher] : [], "publisher", colours.series[1], { symbolSize: Math.max(22, size * 2), z: 6 }),
       ];
     }
@@ -173,11 +179,12 @@
       const name = (node) => byNode.get(node)?.name ?? `node ${node}`;
       if (view.role === "states") {
         const state = past.at(view.index), count = { up: 0, behind: 0, down: 0 };
-        state.forEach((word) => count[word]++);
+        honest.forEach((node) => count[state.get(node)]++);
+        const others = dishonest.size > 0 ? `, ${dishonest.size} dishonest` : "";
         plot.head = ["node", "country", "state"];
-        plot.rows = () => nodes.map((it) => [it.name, it.country, past.at(view.index).get(it.node)]);
-        plot.label = `At ${clock(past.times[view.index])}: ${count.up} nodes up, ${count.behind} behind, ${count.down} down`;
-        return `${clock(past.times[view.index])}: ${count.up} up, ${count.behind} behind, ${count.down} down`;
+        plot.rows = () => nodes.map((it) => [it.name, it.country, dishonest.has(it.node) ? "dishonest" : past.at(view.index).get(it.node)]);
+        plot.label = `At ${clock(past.times[view.index])}: ${count.up} nodes up, ${count.behind} behind, ${count.down} down${others}`;
+        return `${clock(past.times[view.index])}: ${count.up} up, ${count.behind} behind, ${count.down} down${others}`;
       }
       const { arrivals, times } = views.get(view.role), now = times[view.index], delta = deltas.get(arrivals[0].delta);
       const reached = arrivals.filter((it) => it.after_us <= now).length, total = delta?.wanted ?? arrivals.length;

@@ -177,8 +177,10 @@ static uint64_t way_us(struct fc_network *network, const struct fc_network_link 
 {
     uint64_t factor = factor_milli(network, link);
     const struct fc_network_config *config = &network->config;
-    const struct fc_jitter jitter = {config->jitter_us, config->jitter_kind,
-                                     config->jitter_shape_milli};
+    const struct fc_network_underlay *underlay = &network->underlay;
+    struct fc_jitter jitter = {config->jitter_us, config->jitter_kind, config->jitter_shape_milli};
+    if (underlay->jitter_us)
+        jitter.us += underlay->jitter_us(underlay->ctx, link->end[0].node, link->end[1].node);
     uint64_t us = link->end[end].latency_us;
     if (jitter.us != 0)
         us = fc_jitter_add(&jitter, &network->rng, us);
@@ -187,9 +189,13 @@ static uint64_t way_us(struct fc_network *network, const struct fc_network_link 
 
 static uint64_t loss_ppm(const struct fc_network *network, const struct fc_network_link *link)
 {
+    const struct fc_network_underlay *underlay = &network->underlay;
+    uint64_t ppm = network->config.loss_ppm;
+    if (underlay->loss_ppm)
+        ppm += underlay->loss_ppm(underlay->ctx, link->end[0].node, link->end[1].node);
     if (!network->uneven)
-        return network->config.loss_ppm;
-    return (uint64_t)network->config.loss_ppm + network->nodes[link->end[0].node].loss_ppm +
+        return ppm;
+    return ppm + network->nodes[link->end[0].node].loss_ppm +
            network->nodes[link->end[1].node].loss_ppm;
 }
 

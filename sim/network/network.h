@@ -145,6 +145,9 @@ struct fc_network_underlay {
     /* Takes a message that is sent now. Returns the earliest time at which the route lets its last
      * bit leave. NULL: routes have no speed. */
     uint64_t (*transmit)(void *ctx, uint32_t from, uint32_t to, uint64_t bytes, uint64_t now_us);
+    /* What the route adds to the links' own jitter and loss. Both NULL: nothing. */
+    uint32_t (*jitter_us)(void *ctx, uint32_t a, uint32_t b);
+    uint32_t (*loss_ppm)(void *ctx, uint32_t a, uint32_t b);
 };
 /* Requires config.latency_us. */
 void fc_network_set_underlay(struct fc_network *network,

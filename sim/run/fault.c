@@ -47,6 +47,8 @@ enum fc_err fc_fault_begin_all(struct fc_run *run)
         const struct fc_fault_spec *spec = &run->scenario->faults[i];
         struct fc_topology_fault why = {{0}};
         struct fc_active_fault *fault = add(run, spec, &why);
+        if (fault && fc_pick_is_zero(&spec->pick))
+            continue;
         if (!fault || fc_fault_check_selection(run, fault, &why) != FC_OK)
             return why.text[0] ? refuse(run, spec, why.text) : FC_E_NOMEM;
         enum fc_err err = spec->path ? fc_fault_read_trace(run, fault) : FC_OK;

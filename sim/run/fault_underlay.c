@@ -83,7 +83,8 @@ static enum fc_err choose_edges(struct fc_run *run, const struct fc_pick *pick, 
     bool by_sites = pick->kind != FC_PICK_EDGES && !is_at_random(pick);
     enum fc_err err;
     if (total == 0)
-        return fc_underlay_refuse(why, "needs a topology with edges; use site-down or partition");
+        return fc_underlay_refuse(why, "needs a topology with edges; use site-down or partition, "
+                                       "or for single nodes slow or loss");
 
     if (by_sites)
         err = choose_sites(run, pick, sites, why);
@@ -123,7 +124,7 @@ static enum fc_err store_selection(const struct fc_run *run, struct fc_active_fa
                                    const bool *sites, const bool *edges)
 {
     struct fc_outage *outage = &fault->outage;
-    if (fault->spec.kind == FC_FAULT_EDGE_DOWN)
+    if (fc_fault_has(fault->spec.kind, FC_FAULT_OF_EDGES))
         outage->edges =
             list_flagged(edges, (uint32_t)run->topology.edge_count, &outage->edge_count);
     else
@@ -144,7 +145,7 @@ enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *f
     enum fc_err err;
     if (!sites || !edges)
         err = FC_E_NOMEM;
-    else if (fault->spec.kind == FC_FAULT_EDGE_DOWN)
+    else if (fc_fault_has(fault->spec.kind, FC_FAULT_OF_EDGES))
         err = choose_edges(run, pick, sites, edges, why);
     else
         err = choose_sites(run, pick, sites, why);
@@ -231,6 +232,22 @@ void fc_fault_end_outages(struct fc_run *run)
 {
     for (uint32_t i = 0; i < run->fault_count; i++)
         set_down(run, run->faults[i], false);
+}
+
+/* -- changed edges ---------------------------------------------------------------------------- */
+
+void fc_fault_edge_change(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+{
+    const struct fc_edge_change change = {.edges = fault->outage.edges,
+                                          .edge_count = fault->outage.edge_count,
+                                          .latency_us = (uint32_t)fault->spec.latency_us,
+                                          .jitter_us = (uint32_t)fault->spec.jitter_us,
+                                          .loss_ppm = fault->spec.loss_ppm};
+    if (phase == FC_PHASE_BEGIN)
+        fc_underlay_begin_change(run->underlay, &change);
+    else
+        fc_underlay_end_change(run->underlay, &change);
+    fc_network_reroute(fc_fleet_network(&run->fleet)); /* links take their new latency */
 }
 
 /* -- transit through separated sites ---------------------------------------------------------- */

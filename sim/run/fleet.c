@@ -105,6 +105,16 @@ static uint64_t transmit(void *ctx, uint32_t from, uint32_t to, uint64_t bytes, 
     return fc_underlay_transmit(ctx, from, to, bytes, now_us);
 }
 
+static uint32_t route_jitter_us(void *ctx, uint32_t a, uint32_t b)
+{
+    return fc_underlay_jitter_us(ctx, a, b);
+}
+
+static uint32_t route_loss_ppm(void *ctx, uint32_t a, uint32_t b)
+{
+    return fc_underlay_loss_ppm(ctx, a, b);
+}
+
 static void attach_underlay(struct fc_fleet *fleet)
 {
     struct fc_underlay *underlay = fleet->config.underlay;
@@ -112,6 +122,8 @@ static void attach_underlay(struct fc_fleet *fleet)
                             &(struct fc_network_underlay){
                                 .ctx = underlay,
                                 .connected = connected,
+                                .jitter_us = route_jitter_us,
+                                .loss_ppm = route_loss_ppm,
                                 .transmit = fc_underlay_has_speeds(underlay) ? transmit : NULL});
 }
 

@@ -43,6 +43,7 @@ static enum fc_err begin_group(struct fc_run *run, uint8_t *may, uint32_t group)
         may[list[i]] = 0;
         run->honest[list[i]] = 0;
         run->liars[list[i]].kind = spec->kind;
+        run->liars[list[i]].group = group;
         run->liars[list[i]].from_us = spec->from_us;
         fc_results_dishonest(run->results, list[i]);
     }
@@ -54,6 +55,11 @@ static enum fc_err begin_group(struct fc_run *run, uint8_t *may, uint32_t group)
              count);
     if (count < asked)
         return refuse(run, spec, why.text);
+    if (spec->kind == FC_DISHONEST_WITHHOLD) {
+        enum fc_err err = fc_withhold_begin(run, group, &why);
+        if (err != FC_OK)
+            return err == FC_E_ARG ? refuse(run, spec, why.text) : err;
+    }
     fc_run_alarm(run, spec->from_us + 1, FC_ACTION_LIE, group);
     return FC_OK;
 }
@@ -68,7 +74,8 @@ enum fc_err fc_lie_begin(struct fc_run *run)
         return FC_OK;
     uint8_t *may = malloc(run->total);
     run->liars = calloc(run->total, sizeof *run->liars);
-    if (!run->liars || !may)
+    run->withholding = calloc(scenario->dishonest_count, sizeof *run->withholding);
+    if (!run->liars || !run->withholding || !may)
         err = FC_E_NOMEM;
     else
         memset(may, 1, run->total);
@@ -93,6 +100,9 @@ void fc_lie_finish(struct fc_run *run)
         if (run->liars[i].before)
             fc_kv_close(run->liars[i].before);
     free(run->liars);
+    for (uint32_t i = 0; run->withholding && i < run->scenario->dishonest_count; i++)
+        fc_withhold_finish(&run->withholding[i]);
+    free(run->withholding);
 }
 
 bool fc_lies_now(const struct fc_run *run, uint32_t node)
@@ -112,43 +122,6 @@ void fc_lie_replace(struct fc_buf *bytes, const struct fc_wire *message)
     } else {
         fc_buf_finish(&lied);
     }
-}
-
-static bool is_own(struct fc_run *run, uint32_t node, const struct fc_wire *message)
-{
-    struct fc_delta delta;
-    struct fc_hash own = fc_world_participant(run->fleet.world, node);
-    return message->kind == FC_WIRE_DELTA &&
-           fc_delta_parse(message->delta.delta, &delta) == FC_OK &&
-           fc_hash_eq(&delta.head.participant, &own);
-}
-
-/* It passes nothing on, and says that there is nothing. */
-static bool withhold(struct fc_run *run, uint32_t node, struct fc_buf *bytes)
-{
-    struct fc_wire message;
-    if (fc_wire_decode(fc_buf_span(bytes), &message) != FC_OK)
-        return true;
-    const struct fc_wire_list none = {0};
-    if (message.kind == FC_WIRE_DELTA || message.kind == FC_WIRE_RECORD)
-        return is_own(run, node, &message);
-    if (message.kind == FC_WIRE_ANNOUNCE || message.kind == FC_WIRE_NODES)
-        return false;
-    if (message.kind == FC_WIRE_PAGE) {
-        message.page.rows = none;
-        message.page.next = message.page.index;
-    } else if (message.kind == FC_WIRE_RECORDS) {
-        message.records.records = none;
-    } else if (message.kind == FC_WIRE_CONTENTS) {
-        message.contents.contents = none;
-    } else if (message.kind == FC_WIRE_BLOCK) {
-        message.block =
-            (struct fc_wire_block){.id = message.block.id, .mode = FC_MODE_NONE, .done = true};
-    } else {
-        return true;
-    }
-    fc_lie_replace(bytes, &message);
-    return true;
 }
 
 /* What would bring it up to date does not reach it. */
@@ -198,7 +171,7 @@ bool fc_lie_tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message
     if (!fc_lies_now(run, from))
         return true;
     if (run->liars[from].kind == FC_DISHONEST_WITHHOLD)
-        return withhold(run, from, message);
+        return fc_withhold_tamper(run, from, to, message);
     if (run->liars[from].kind == FC_DISHONEST_SIGNATURE)
         spoil_signature(message);
     else if (run->liars[from].kind == FC_DISHONEST_GARBAGE)

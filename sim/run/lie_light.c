@@ -9,18 +9,25 @@ static bool is_behaving(const struct fc_run *run, uint32_t node, enum fc_dishone
     return fc_lies_now(run, node) && run->liars[node].kind == kind;
 }
 
+static bool withholds_from(const struct fc_run *run, uint32_t node, uint32_t peer)
+{
+    return is_behaving(run, node, FC_DISHONEST_WITHHOLD) && fc_withhold_is_victim(run, node, peer);
+}
+
 /* Returns false to drop the message. A stale node takes in no deltas. A withholding node sends only
- * its own deltas, and no announcements. */
+ * its own deltas, and no announcements. If it withholds only some feeds, it still announces them,
+ * because a module's announcements are opaque. */
 bool fc_lie_light_tamper(void *ctx, struct fc_light_sending *message)
 {
     struct fc_run *run = ctx;
     bool is_payload = message->delta != FC_LIGHT_NONE;
     if (is_payload && is_behaving(run, message->to, FC_DISHONEST_STALE))
         return false;
-    if (is_behaving(run, message->from, FC_DISHONEST_WITHHOLD)) {
-        if (is_payload)
-            return fc_light_delta(run->fleet.light, message->delta)->node == message->from;
-        return !message->announces;
+    if (withholds_from(run, message->from, message->to)) {
+        if (!is_payload)
+            return !message->announces || !fc_withhold_is_total(run, message->from);
+        const struct fc_light_delta *delta = fc_light_delta(run->fleet.light, message->delta);
+        return delta->node == message->from || !fc_withhold_hides(run, message->from, delta->feed);
     }
     if (is_behaving(run, message->from, FC_DISHONEST_GARBAGE))
         fc_lie_garble(run, message->bytes, message->len);
@@ -37,5 +44,5 @@ unsigned fc_lie_light_reveals(void *ctx, uint32_t from, uint32_t to, unsigned kn
         return FC_KNOWS_COLLUDERS;
     if (is_behaving(run, from, FC_DISHONEST_STALE))
         return knowledge & ~(unsigned)FC_KNOWS_HEAD;
-    return is_behaving(run, from, FC_DISHONEST_WITHHOLD) ? 0 : knowledge;
+    return withholds_from(run, from, to) && fc_withhold_is_total(run, from) ? 0 : knowledge;
 }

@@ -104,6 +104,8 @@ uint32_t fc_run_pick_asks(const struct fc_run *run, const struct fc_pick *pick)
 {
     uint32_t class = fc_classes_find(&run->classes, pick->class_name);
     uint32_t total = class == FC_CLASS_NONE ? run->fleet.nodes : run->classes.list[class].size;
+    if (fc_pick_is_zero(pick))
+        return 0;
     if (pick->kind == FC_PICK_SHARE)
         return fc_share_of(total, pick->share_ppm);
     if (pick->kind == FC_PICK_ALL && class != FC_CLASS_NONE)
@@ -160,7 +162,7 @@ static bool is_country(const struct fc_topology *topology, const char *code)
 const char *fc_run_pick_fault(const struct fc_run *run, const struct fc_pick *pick, uint32_t found,
                               struct fc_topology_fault *why)
 {
-    if (pick->kind != FC_PICK_COUNTRIES)
+    if (pick->kind != FC_PICK_COUNTRIES || fc_pick_is_zero(pick))
         return NULL;
     for (uint32_t i = 0; i < pick->count; i++)
         if (!is_country(&run->topology, pick->countries[i])) {

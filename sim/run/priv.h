@@ -9,6 +9,7 @@
 #include "sim/run/decisions.h"
 #include "sim/run/fleet.h"
 #include "sim/run/signing.h"
+#include "sim/run/withhold.h"
 #include "sim/topology/numbers.h"
 #include "sim/underlay/sites.h"
 
@@ -23,6 +24,7 @@ enum fc_action {
     FC_ACTION_SESSION,    /* a churner's session or downtime ends */
     FC_ACTION_LIE,        /* a dishonest group acts */
     FC_ACTION_CHECKPOINT, /* a node's next */
+    FC_ACTION_STAGE,      /* a withholding group stages a finding */
     FC_ACTION_SIGN,       /* all nodes sign what is due, in a run with gates */
 };
 
@@ -56,6 +58,7 @@ struct fc_active_fault {
 };
 struct fc_liar {
     enum fc_dishonesty kind;
+    uint32_t group;
     uint64_t from_us;
     struct fc_kv *before; /* its store as it was before it published: to publish otherwise */
 };
@@ -108,6 +111,7 @@ struct fc_run {
     uint32_t light_newcomers;           /* that have joined */
 
     struct fc_liar *liars; /* one for each node; NULL: all are honest */
+    struct fc_withholding *withholding; /* one for each dishonest group */
     uint8_t *honest;       /* of each node */
     uint8_t *left;         /* of each node: its operator was revoked */
     double rows_midway;    /* of a replica */

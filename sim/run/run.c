@@ -128,6 +128,9 @@ static void on_alarm(void *ctx, uint64_t tag)
     case FC_ACTION_LIE:
         fc_lie_alarm(run, number);
         break;
+    case FC_ACTION_STAGE:
+        fc_withhold_stage(run, number);
+        break;
     case FC_ACTION_CHECKPOINT:
         checkpoint(run, number);
         break;

@@ -235,7 +235,7 @@ static bool fault_fits(const struct fc_scenario_item *check)
             "splits all nodes and cannot be combined with a node selection; remove one of them");
     if (fc_fault_has(fault->kind, FC_FAULT_OF_UNDERLAY) && !picked)
         return fc_clash_in(check, "", "%s needs %ssites, countries, nodes, share or count", word,
-                           fault->kind == FC_FAULT_EDGE_DOWN ? "edges, " : "");
+                           fc_fault_has(fault->kind, FC_FAULT_OF_EDGES) ? "edges, " : "");
     if (fault->pick.kind == FC_PICK_EDGES && fault->pick.class_name[0])
         return fc_clash_in(check, "class", "cannot be combined with edges; remove one of them");
     if (fc_fault_has(fault->kind, FC_FAULT_OF_UNDERLAY) && fault->pick.kind == FC_PICK_COUNT)
@@ -312,6 +312,11 @@ static bool dishonest_fit(const struct fc_scenario *scenario, struct fc_scenario
             return fc_clash_in(check, "", "needs share, count, nodes or countries");
         if (!pick_fits(check, pick) || !liars_are_named_once(check))
             return false;
+        if (group->stages && scenario->federation.kind == FC_NODE_LIGHT)
+            return fc_clash_in(check, "stage", "needs the records of full nodes; set kind: full");
+        if (group->of.kind == FC_PICK_LIST && group->of.class_name[0])
+            return fc_clash_in(check, "of_class",
+                               "cannot be combined with of_feeds; remove one of them");
         bool counted = pick->kind == FC_PICK_COUNT || pick->kind == FC_PICK_LIST;
         if (counted || !pick->class_name[0]) /* a share of a class is checked when the run begins */
             all_ppm += counted && nodes ? pick->count * 1000000ull / nodes : pick->share_ppm;

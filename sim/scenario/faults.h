@@ -25,8 +25,10 @@ enum fc_fault_trait {
     /* The fault sets a state of each node, and its end resets that state. Where faults of one kind
      * overlap, a node stays affected until the last of them ends. */
     FC_FAULT_NESTS = 1 << 15,
-    FC_FAULT_GATED = 1 << 16,   /* in a run that has it, nodes use the signing gate */
-    FC_FAULT_DECIDES = 1 << 17, /* the spread of the records that it submits is measured */
+    FC_FAULT_GATED = 1 << 16,    /* in a run that has it, nodes use the signing gate */
+    FC_FAULT_DECIDES = 1 << 17,  /* the spread of the records that it submits is measured */
+    FC_FAULT_OF_EDGES = 1 << 18, /* of the underlay, it selects edges; it accepts the key `edges` */
+    FC_WITH_QUALITY = 1 << 19,   /* it accepts the keys `latency`, `jitter` and `loss` */
 };
 
 /* Each row is X(with, id, name, word, traits, description). `with` is an argument of the caller's,
@@ -54,7 +56,8 @@ enum fc_fault_trait {
       "those "                                                                                     \
       "of `nodes`, or a `share` or `count` of all sites")                                          \
     X(with, EDGE_DOWN, edge_down, "edge-down",                                                     \
-      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_MENDED | FC_FAULT_OF_UNDERLAY,      \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_EDGES | FC_FAULT_OF_SOME | FC_FAULT_MENDED |        \
+          FC_FAULT_OF_UNDERLAY,                                                                    \
       "Edges leave the topology and routes are recomputed: `edges`, a `share` or `count` of all "  \
       "edges, or those that join `sites`, `countries` or the sites of `nodes` to the rest")        \
     X(with, DISK_FULL, disk_full, "disk-full",                                                     \
@@ -130,7 +133,12 @@ enum fc_fault_trait {
     X(with, ROLLBACK, rollback, "rollback",                                                        \
       FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_GATED,                              \
       "The nodes' disks are saved, and after `for` the nodes restart from these snapshots. All "   \
-      "nodes use the signing gate")
+      "nodes use the signing gate")                                                                \
+    X(with, EDGE_CHANGE, edge_change, "edge-change",                                               \
+      FC_WITH_FOR | FC_WITH_PICK | FC_WITH_QUALITY | FC_FAULT_OF_SOME | FC_FAULT_MENDED |          \
+          FC_FAULT_OF_UNDERLAY | FC_FAULT_OF_EDGES,                                                \
+      "Edges, selected as for `edge-down`, get another `latency`, `jitter` or `loss`. Routes "     \
+      "stay")
 
 enum fc_fault_kind {
 #define FC_FAULT_ENUM(with, id, name, word, traits, text) FC_FAULT_##id,

@@ -144,12 +144,14 @@ static enum fc_err read_keys(const struct fc_scenario_source *source,
                              const struct fc_section *section, unsigned word,
                              const struct fc_yaml_node *node, void *base)
 {
-    const struct fc_field *picked[2] = {NULL, NULL}; /* a class has two selections */
+    const struct fc_field *picked[3] = {0}; /* an item has up to three selections */
     for (uint32_t i = 0; i < node->count; i++) {
         const struct fc_field *field = fc_section_field(section, node->keys[i].text, word);
         if (!field)
             return fail_unknown(source, section, word, &node->keys[i]);
-        const struct fc_field **rival = &picked[picked[0] && picked[0]->offset != field->offset];
+        const struct fc_field **rival = picked;
+        while (rival < picked + 2 && *rival && (*rival)->offset != field->offset)
+            rival++;
         if (is_pick(field) && *rival)
             return fc_scenario_fail(source, FC_E_FORMAT, &node->keys[i],
                                     "nodes are selected twice, by '%s' and '%s'; keep one",

@@ -103,6 +103,14 @@ struct fc_pick {
     char class_name[FC_SCENARIO_LABEL_MAX]; /* only nodes of this class; empty: of any class */
 };
 
+/* Whether it asks for nothing: a count or share of zero, as at the control point of a sweep. */
+static inline bool fc_pick_is_zero(const struct fc_pick *pick)
+{
+    return (pick->kind == FC_PICK_SHARE || pick->kind == FC_PICK_COUNT ||
+            pick->kind == FC_PICK_COUNTRIES) &&
+           pick->count == 0 && pick->share_ppm == 0;
+}
+
 /* How a group of nodes is placed at the sites of the topology. */
 enum fc_place_rule {
     FC_PLACE_SITE,      /* at the sites in turn */
@@ -177,6 +185,7 @@ struct fc_fault_spec { /* an item of `faults:` */
     uint32_t parts;
     int64_t skew_ms;
     uint32_t factor_milli, loss_ppm;
+    uint64_t latency_us, jitter_us; /* of EDGE_CHANGE; latency 0: as it was */
     uint64_t per_hour; /* of RANDOM: events; of CHURN: parts per million of the nodes an hour */
     uint64_t down_us, session_us; /* means; session 0: churn at a rate */
     struct fc_length_spec down, session;
@@ -188,6 +197,8 @@ struct fc_fault_spec { /* an item of `faults:` */
 struct fc_dishonest_spec {
     enum fc_dishonesty kind;
     struct fc_pick pick;
+    struct fc_pick to, of; /* WITHHOLD: from which nodes, and whose feeds; a list is of feeds */
+    bool stages;           /* WITHHOLD: findings, as in sim/run/withhold.c */
     uint64_t from_us;
     uint32_t line; /* in the scenario file; 0: from elsewhere */
 };

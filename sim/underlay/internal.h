@@ -1,5 +1,5 @@
 /* State of the underlay, the physical network under the simulated nodes. It is shared by
- * underlay.c, route_cache.c and traffic.c.
+ * the files of this folder.
  *
  * A "site" is a vertex of the topology, and hosts any number of nodes. A "region" is a country, by
  * its index in the topology. An "arc" is an edge in one direction: its number is twice the edge's
@@ -20,8 +20,9 @@ struct fc_volume {
 /* The cached route between two sites. Direction 0 is from the lower site to the higher. */
 struct fc_site_pair {
     uint32_t low, high;
-    uint32_t latency_us;
-    uint32_t hops; /* the number of edges */
+    uint32_t latency_us;          /* with changed edges */
+    uint32_t jitter_us, loss_ppm; /* of changed edges */
+    uint32_t hops;                /* the number of edges */
     /* The index of the route's first edge in the underlay's `paths`. It is unused for a long route,
      * whose edges are not cached. */
     uint32_t path;
@@ -37,7 +38,9 @@ struct fc_border {             /* from one country to another */
 struct fc_underlay {
     struct fc_underlay_config config;
     struct fc_routes *routes;
-    uint32_t outages;           /* how many are in force */
+    uint32_t outages;               /* how many are in force */
+    struct fc_edge_change *changes; /* in force, the oldest first */
+    uint32_t change_count, change_cap;
     uint32_t *region_of;        /* of each node */
     struct fc_site_pair *pairs; /* the route cache */
     uint32_t pair_count, pair_cap;
@@ -67,6 +70,10 @@ struct fc_volume *fc_underlay_pending(struct fc_underlay *underlay, uint32_t fro
 
 /* Returns the pair's route, whose edges are valid until the next query. */
 struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair);
+
+/* Applies the changes in force to a new cache entry, which has this route. */
+void fc_underlay_apply_changes(const struct fc_underlay *underlay, const struct fc_route *route,
+                               struct fc_site_pair *pair);
 
 /* Adds the pending traffic of all pairs to edges and borders. */
 void fc_underlay_flush(struct fc_underlay *underlay);

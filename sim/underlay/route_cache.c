@@ -157,6 +157,7 @@ struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, 
         .hops = route.edge_count,
         .path = (uint32_t)(underlay->paths.len / sizeof *route.edges),
         .bottleneck = bottleneck_of(underlay->config.topology, &route, ends[0])};
+    fc_underlay_apply_changes(underlay, &route, &underlay->pairs[underlay->pair_count]);
     if (route.edge_count <= CACHED_HOPS_MAX)
         fc_buf_append(&underlay->paths, route.edges, route.edge_count * sizeof *route.edges);
     assert(!underlay->paths.failed);

@@ -62,6 +62,7 @@ void fc_underlay_destroy(struct fc_underlay *underlay)
         return;
     fc_routes_destroy(underlay->routes);
     fc_hash_map_finish(&underlay->pair_index);
+    free(underlay->changes);
     free(underlay->region_of);
     free(underlay->pairs);
     fc_buf_finish(&underlay->paths);
@@ -120,7 +121,7 @@ static uint32_t latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t
         return from == to ? 0 : config->site_latency_us;
     if (config->topology->whole)
         return fc_topology_latency_us(config->topology, from_site, to_site);
-    if (bypass_cache)
+    if (bypass_cache && underlay->change_count == 0)
         return fc_routes_latency_us(underlay->routes, from_site, to_site);
     return fc_underlay_pair(underlay, from_site, to_site)->latency_us;
 }

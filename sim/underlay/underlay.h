@@ -57,6 +57,22 @@ uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint3
 void fc_underlay_set_outage(struct fc_underlay *underlay, const struct fc_outage *outage,
                             bool down);
 
+/* Edges whose quality changes for a time. Routes stay as they are, as with routing protocols whose
+ * metrics are configured. Where changes overlap, the latest sets an edge's latency, and jitter and
+ * loss add up. */
+struct fc_edge_change {
+    const uint32_t *edges; /* ascending; borrowed until the change ends, and identifies it */
+    uint32_t edge_count;
+    uint32_t latency_us; /* 0: as it was */
+    uint32_t jitter_us, loss_ppm;
+};
+void fc_underlay_begin_change(struct fc_underlay *underlay, const struct fc_edge_change *change);
+void fc_underlay_end_change(struct fc_underlay *underlay, const struct fc_edge_change *change);
+
+/* The jitter and the loss that changed edges add to the route between two nodes. */
+uint32_t fc_underlay_jitter_us(struct fc_underlay *underlay, uint32_t a, uint32_t b);
+uint32_t fc_underlay_loss_ppm(struct fc_underlay *underlay, uint32_t a, uint32_t b);
+
 /* The sites at the ends of a route, and one in between. */
 struct fc_transit {
     uint32_t from, via, to;

@@ -467,7 +467,7 @@ void fc_world_descriptor(struct fc_world *world, const struct fc_world_node *nod
                                        .participant = node->participant,
                                        .node_key = node->node_key,
                                        .region = fc_span_str("eu"),
-                                       .seq = 1,
+                                       .seq = 1 + node->descriptors_kept,
                                        .time_ms = time_ms};
     if (node->endpoint[0] != 0) {
         descriptor.endpoint_count = 1;
@@ -478,6 +478,12 @@ void fc_world_descriptor(struct fc_world *world, const struct fc_world_node *nod
     assert(err == FC_OK);
     fc_world_sign(world, FC_RECORD_DESCRIPTOR, &body, &node->feed_key, 1, record);
     fc_buf_finish(&body);
+}
+
+void fc_world_next_descriptor(struct fc_world *world, uint32_t index, struct fc_buf *record)
+{
+    world->nodes[index]->descriptors_kept++;
+    fc_world_descriptor(world, world->nodes[index], record);
 }
 
 void fc_world_describe(struct fc_world *world, uint32_t index)

@@ -33,6 +33,7 @@ struct fc_world_node {
     struct fc_hash participant;
     uint64_t g;         /* of the last certificate that governors gave it */
     uint32_t keys_made; /* feed keys so far */
+    uint32_t descriptors_kept; /* made by fc_world_next_descriptor */
     uint16_t opened;    /* the last incarnation that it opened by a recovery */
     fc_version counter; /* the last version signed, beside the key */
     bool was_counter_restored; /* from a snapshot, so it may be behind the feed */

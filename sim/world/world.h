@@ -155,6 +155,8 @@ enum fc_err fc_world_open_aside(struct fc_world *world, struct fc_kv *kv,
                                 struct fc_replica **replica);
 /* A head at this time of the node's clock, further ahead by so much. */
 void fc_world_skew(struct fc_world *world, uint32_t node, int64_t skew_ms);
+/* Signs a node's descriptor again, with a higher number, and gives it to no node. */
+void fc_world_next_descriptor(struct fc_world *world, uint32_t index, struct fc_buf *record);
 /* A record made elsewhere is handed in at a node. */
 enum fc_err fc_world_hand_in(struct fc_world *world, uint32_t at, struct fc_span record);
 /* A node signs what it holds now, and publishes it. */
