@@ -12,6 +12,7 @@ enum { STAGE_AFTER_US = 500000 }; /* after the greeting, so that the session is 
 
 struct staging {
     uint32_t liar, victim;
+    struct fc_wire_mark mark; /* claims that the liar had the record when it said hello */
 };
 
 /* -- aims ------------------------------------------------------------------------------------- */
@@ -244,7 +245,9 @@ static bool withhold_feeds(const struct fc_run *run, uint32_t liar, struct fc_wi
 static void plan_staging(struct fc_run *run, uint32_t liar, uint32_t victim)
 {
     const uint32_t group = run->liars[liar].group;
-    const struct staging staging = {liar, victim};
+    const struct fc_arrival_mark log =
+        fc_replica_arrival_mark(fc_world_replica(run->fleet.world, liar));
+    const struct staging staging = {liar, victim, {log.epoch, log.index - 1, log.index - 1}};
     if (!run->scenario->dishonest[group].stages || !fc_fleet_dials_only(&run->fleet, victim))
         return;
     fc_buf_append(&run->withholding[group].stagings, &staging, sizeof staging);
@@ -265,11 +268,8 @@ void fc_withhold_stage(struct fc_run *run, uint32_t group)
         return;
 
     fc_world_next_descriptor(run->fleet.world, staging.liar, &record);
-    const struct fc_arrival_mark mark =
-        fc_replica_arrival_mark(fc_world_replica(run->fleet.world, staging.liar));
-    const struct fc_wire message = {
-        .kind = FC_WIRE_RECORD,
-        .record = {{mark.epoch, mark.index, mark.index}, 1, fc_buf_span(&record)}};
+    const struct fc_wire message = {.kind = FC_WIRE_RECORD,
+                                    .record = {staging.mark, 1, fc_buf_span(&record)}};
     if (fc_wire_encode(&message, &bytes) == FC_OK)
         fc_world_inject(run->fleet.world, staging.liar, staging.victim, fc_buf_span(&bytes));
     fc_buf_finish(&record);

@@ -32,7 +32,7 @@ static const char *word_at(const void *ctx, uint32_t index)
 static enum fc_err fail_word(const struct fc_field *field, struct fc_field_fault *fault,
                              const struct fc_yaml_node *node)
 {
-    char list[320] = "", shown[48];
+    char list[400] = "", shown[48];
     size_t used = 0;
     const char *near = fc_nearest(node->text, word_at, field->words);
     for (uint32_t i = 0; field->words[i]; i++)

@@ -79,7 +79,7 @@ bool fc_field_fits(const struct fc_field *field, unsigned word);
 
 struct fc_field_fault {
     const struct fc_yaml_node *at;
-    char text[400];
+    char text[560];
 };
 /* Values at `base`, where the section's struct begins. Reading replaces the value, or leaves it as
  * it is and says why: FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */

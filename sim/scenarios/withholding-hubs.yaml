@@ -16,4 +16,4 @@ dishonest:
 run: {for: 5 min, settle: 10 min}
 measure: {from: 30 s}
 expect: {delivery: 100 %}
-small: [run.for=2 min]
+small: [run.for=60 s]

@@ -314,7 +314,7 @@ static void files_say_what_was_measured(void **state)
                                  "1,1,0,0,0\n"));
     free(text);
     text = text_of(dir, "faults.csv");
-    assert_non_null(strstr(text, "\n0,\"isolate, \"\"one\"\"\",1,2000000,300000,1000,0\n"));
+    assert_non_null(strstr(text, "\n0,\"isolate, \"\"one\"\"\",1,2000000,300000,1000,0,\n"));
     free(text);
     text = text_of(dir, "states.csv");
     assert_string_equal(text, "time_us,node,state\n1000000,0,up\n1000000,1,up\n1000000,2,up\n"

@@ -113,7 +113,9 @@ static void each_fault_begins_and_ends(void **state)
                      "run: {for: 8 s}\n%s",
                      fc_fault_name((enum fc_fault_kind)kind), needs, picks ? ", nodes: [2, 5]" : "",
                      lasts && !good ? ", for: 2 s" : "",
-                     kind == FC_FAULT_EDGE_DOWN ? "topology: {kind: ring}\n" : "");
+                     fc_fault_has((enum fc_fault_kind)kind, FC_FAULT_OF_EDGES)
+                         ? "topology: {kind: ring}\n"
+                         : "");
             struct fc_summary summary = play(yaml, 0);
             if (summary.failure[0] != 0)
                 fail_msg("%s%s", yaml, summary.failure);
