@@ -72,6 +72,10 @@ add_executable(age_index tools/age_index.c)
 target_link_libraries(age_index PRIVATE fc_store fc_lmdb)
 add_executable(print_context tools/print_context.c)
 target_link_libraries(print_context PRIVATE fc_node)
+add_executable(withholding_hub ${PROJECT_SOURCE_DIR}/node/main.c tools/withholding_hub.c)
+target_link_libraries(withholding_hub PRIVATE fc_node)
+target_link_options(withholding_hub PRIVATE
+                    -Wl,--wrap=fc_session_send,--wrap=fc_session_send_bytes)
 add_library(skew MODULE tools/skew.c)
 add_library(large_pages MODULE tools/large_pages.c)
 add_library(jitter MODULE tools/jitter.c) # for tests/run --jitter
@@ -101,8 +105,9 @@ foreach(script ${scripts})
         list(APPEND labels data)
     endif()
     fc_add_script(e2e_${name} ${script} NEEDS age_index large_pages print_context skew
-                  LABELS ${labels}
+                  withholding_hub LABELS ${labels}
                   ENVIRONMENT AGE_INDEX=$<TARGET_FILE:age_index> SKEW=$<TARGET_FILE:skew>
+                              WITHHOLDING_HUB=$<TARGET_FILE:withholding_hub>
                               LARGE_PAGES=$<TARGET_FILE:large_pages>
                               PRINT_CONTEXT=$<TARGET_FILE:print_context>)
 endforeach()

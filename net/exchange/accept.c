@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "net/exchange/arrivals.h"
+#include "net/exchange/findings.h"
 #include "net/exchange/forks.h"
 #include "net/exchange/want.h"
 #include "net/session/declined.h"
@@ -100,6 +101,8 @@ static void settle(struct fc_core *core, const struct fc_pending_source *from,
         return;
     if (verdict == FC_E_DENIED)
         fc_forks_note(core, &line->record, &line->head, &line->key);
+    if (verdict == FC_OK || verdict == FC_E_GAP)
+        fc_findings_note(core, from->session, line->index, &line->head.participant);
     if (verdict == FC_OK || verdict == FC_E_GAP)
         fc_pending_add(core, from, FC_WAIT_LOAD, line->index, &line->record, &line->head);
     else if (verdict == FC_E_FUTURE)
@@ -200,6 +203,8 @@ bool fc_accept_record(struct fc_core *core, const struct fc_pending_source *from
     }
     if (is_declined(core, &record, err))
         fc_declined_add(from->session, &record.hash);
+    if (err == FC_OK)
+        fc_findings_note(core, from->session, index, NULL);
     if (err == FC_OK)
         fc_arrivals_tell(core, from, &record.hash);
     else if (err == FC_E_UNKNOWN)

@@ -5,6 +5,7 @@
 
 #include "net/exchange/accept.h"
 #include "net/exchange/compare.h"
+#include "net/exchange/findings.h"
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
 #include "net/session/state_digest.h"
@@ -50,6 +51,7 @@ void fc_sync_open(struct fc_core *core, struct fc_session *session)
         sync->compare_first = is_mostly_held(core, sync);
     }
     sync->needed = sync->reached < sync->index;
+    fc_findings_open(core, session);
     fc_cursor_note_synced(core, session);
 }
 
@@ -100,11 +102,11 @@ static void run_audit(struct fc_core *core)
 }
 
 /* Whether something is to be asked of the peer now. */
-static bool is_due(const struct fc_session *session)
+static bool is_due(const struct fc_core *core, const struct fc_session *session)
 {
     const struct fc_sync *sync = &session->sync;
     if (session->state != FC_SESSION_OPEN || sync->state != FC_SYNC_IDLE ||
-        !fc_pending_has_room(session))
+        !fc_pending_has_room(session) || (core->now_us < sync->not_before_us && !session->active))
         return false;
     return sync->needed || (sync->audit && fc_cursor_is_synced(session));
 }
@@ -138,7 +140,7 @@ static uint32_t ask_between(struct fc_core *core, uint32_t from, uint32_t to, ui
     for (struct fc_session *session = fc_sessions_next_awake(core, from);
          session && session->place < to && under_way < FC_SYNCS_MAX;
          session = fc_sessions_next_awake(core, session->place + 1)) {
-        if (!is_due(session))
+        if (!is_due(core, session))
             continue;
         ask(core, session);
         core->sync_next = session->place + 1;
@@ -155,7 +157,7 @@ static void ask_overdue(struct fc_core *core)
     for (struct fc_session *session = fc_sessions_next_awake(core, 0); session;
          session = fc_sessions_next_awake(core, session->place + 1)) {
         struct fc_sync *sync = &session->sync;
-        if (!session->first_sync || !is_due(session))
+        if (!session->first_sync || !is_due(core, session))
             sync->overdue_us = 0;
         else if (sync->overdue_us == 0)
             sync->overdue_us = core->now_us + ((uint64_t)FC_SYNC_SLOT_US

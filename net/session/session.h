@@ -53,6 +53,8 @@ struct fc_sync {
     bool auditing;      /* that is under way, and has found nothing lacking so far */
     bool is_current;    /* a comparison has shown all heads that the survey asks about */
     bool again; /* the answer will not do: something of it found no room, or the cursor went back */
+    bool may_find;          /* an audit of a hub that has made no finding yet (findings.h) */
+    uint64_t not_before_us; /* until then, ask nothing unless the link is active */
     uint64_t deadline_us, asked_us;
     uint64_t overdue_us; /* when to ask although no slot is free; 0: it does not wait for that */
     /* Places in the peer's arrival log. */

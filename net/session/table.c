@@ -105,6 +105,8 @@ static struct fc_agenda_entry agenda_entry_of(const struct fc_core *core,
     if (sync->state != FC_SYNC_IDLE)
         deadline_us = fc_earlier(deadline_us, sync->deadline_us);
     const bool busy = sync->state != FC_SYNC_IDLE || sync->needed || sync->audit;
+    if (busy && sync->not_before_us > core->now_us)
+        deadline_us = fc_earlier(deadline_us, sync->not_before_us);
     return (struct fc_agenda_entry){.deadline_us = deadline_us, .busy = busy};
 }
 

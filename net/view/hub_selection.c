@@ -4,7 +4,7 @@
  *   better ones.
  * - A `named` link is with a hub that the operator has configured.
  * - A `near` link was chosen for its short round trip.
- * - A local link is a temporary fallback (local_hubs.h), and is left out of the ranking.
+ * - An additional link (local_hubs.h, hub_audits.h) is temporary, and is left out of the ranking.
  *
  * fc_view_note adds a key to a set until a given time, and fc_view_noted tests for it. */
 #include "net/view/hub_selection.h"
@@ -16,7 +16,6 @@
 enum {
     SAMPLE_MAX = 512,                  /* the most hubs compared in one search, sampled at random */
     LINKS_MAX = 2 * FC_VIEW_NAMED_MAX, /* links compared at once */
-    AUDIT_SPACING_US = 2 * SECOND_US,  /* between audits at one hub, on average */
     NEAR_GAIN_US = 1000,               /* a smaller gain in round trip is noise */
 };
 
@@ -53,7 +52,7 @@ static bool is_better(const struct rank *a, const struct rank *b)
     return a->node_score < b->node_score;
 }
 
-static uint64_t score(uint64_t secret, const uint8_t id[32])
+uint64_t fc_hubs_keyed_hash(uint64_t secret, const uint8_t id[32])
 {
     for (size_t at = 0; at < 32; at += 8)
         secret = fc_splitmix_scramble(secret ^ fc_get_be64(id + at));
@@ -65,8 +64,9 @@ struct fc_hub_score fc_hubs_score(struct fc_view *view, const struct fc_view_nod
 {
     if (view->hubs.secret == 0)
         view->hubs.secret = 1 + view->host.random(view->host.ctx, INT64_MAX);
-    return (struct fc_hub_score){.of_operator = score(view->hubs.secret, node->participant.b),
-                                 .of_node = score(view->hubs.secret, node->key.b)};
+    return (struct fc_hub_score){.of_operator =
+                                     fc_hubs_keyed_hash(view->hubs.secret, node->participant.b),
+                                 .of_node = fc_hubs_keyed_hash(view->hubs.secret, node->key.b)};
 }
 
 static struct rank rank_of(struct fc_view *view, const struct fc_view_node *node)
@@ -97,15 +97,16 @@ static bool duplicates_operator(const struct links *links, const struct fc_hash 
     return false;
 }
 
-/* Collects the active links, other than local ones. With `include_pending`, it adds the links that
- * are being set up to fill the view. */
+/* Collects the active links, other than additional ones. With `include_pending`, it adds the links
+ * that are being set up to fill the view. */
 static void collect_links(struct fc_view *view, bool include_pending, struct links *links)
 {
     links->count = 0;
     for (uint32_t i = 0; i < view->count && links->count < LINKS_MAX; i++) {
         struct fc_registry_place *place = &view->places[i];
         bool sought = place->purpose == SEEK && (place->state == DIALLING || place->state == ASKED);
-        if (fc_registry_is_local(place) || (place->state != ACTIVE && !(include_pending && sought)))
+        if (fc_registry_is_additional(place) ||
+            (place->state != ACTIVE && !(include_pending && sought)))
             continue;
         struct link *link = &links->list[links->count++];
         struct fc_view_node node;
@@ -178,7 +179,7 @@ static bool find_best_hub(struct fc_view *view, const struct links *links,
             continue;
 
         const struct fc_registry_place *place = fc_registry_find(view, &node.key);
-        if (!place || place->state != ACTIVE || fc_registry_is_local(place))
+        if (!place || place->state != ACTIVE || fc_registry_is_additional(place))
             *has_unlinked = true;
         if (!may_ask(view, &node.key))
             continue;
@@ -197,7 +198,7 @@ static uint32_t count_links(const struct fc_view *view, enum fc_registry_state s
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++)
-        if (view->places[i].state == state && !fc_registry_is_local(&view->places[i]))
+        if (view->places[i].state == state && !fc_registry_is_additional(&view->places[i]))
             count++;
     return count;
 }
@@ -284,7 +285,8 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
          * ranked one. */
         if (wanted != FC_REGISTRY_HUBS)
             place->near = false;
-        if (place->state == ACTIVE && place->ours && !place->named && !fc_registry_is_local(place))
+        if (place->state == ACTIVE && place->ours && !place->named &&
+            !fc_registry_is_additional(place))
             chosen++;
     }
     if (chosen <= wanted)
@@ -304,7 +306,7 @@ bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key)
         return false;
     }
     for (uint32_t i = 0; i < view->count; i++) {
-        if (view->places[i].state != ACTIVE)
+        if (view->places[i].state != ACTIVE || fc_registry_is_found(&view->places[i]))
             continue;
         uint64_t other_us = host->round_trip_us(host->ctx, &view->places[i].key);
         /* It must beat every link by a quarter, and by at least NEAR_GAIN_US. */
@@ -312,16 +314,6 @@ bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key)
             return false;
     }
     return true;
-}
-
-/* If every dial-only node audits once per `interval_us`, a hub gets one audit per AUDIT_SPACING_US.
- * Audits fall due every AUDIT_US, so each runs with the probability AUDIT_US / `interval_us`. */
-bool fc_hubs_may_audit(const struct fc_view *view)
-{
-    const struct fc_view_host *host = &view->host;
-    uint64_t nodes = host->node_count(host->ctx), hubs = fc_view_count_reachable(host);
-    uint64_t interval_us = hubs > 0 ? (nodes - hubs) * AUDIT_SPACING_US / hubs : 0;
-    return interval_us <= AUDIT_US || host->random(host->ctx, interval_us) < AUDIT_US;
 }
 
 void fc_hubs_on_refused(struct fc_view *view, const struct fc_key *key)

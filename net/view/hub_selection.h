@@ -27,6 +27,7 @@ struct fc_hub_score {
 };
 
 struct fc_hub_score fc_hubs_score(struct fc_view *view, const struct fc_view_node *node);
+uint64_t fc_hubs_keyed_hash(uint64_t secret, const uint8_t id[32]);
 
 /* Returns how many links the node should have, besides those with the hubs that its operator has
  * named in the configuration. */
@@ -48,11 +49,8 @@ bool fc_hubs_pick_better(struct fc_view *view, struct fc_key *out);
 struct fc_registry_place *fc_hubs_surplus(struct fc_view *view);
 
 /* Whether this hub has a clearly shorter round trip than all current ones. The round trip is
- * measured during an audit, a brief link to a random hub for comparing data. */
+ * measured during an audit, a brief link to another hub for comparing data. */
 bool fc_hubs_is_nearer(const struct fc_view *view, const struct fc_key *key);
-
-/* Whether to run the audit that is due. Dial-only nodes skip enough of them to spare the hubs. */
-bool fc_hubs_may_audit(const struct fc_view *view);
 
 /* Avoids a hub that has refused or evicted this node. The more links this node has left, the longer
  * the hub is avoided. */

@@ -21,7 +21,7 @@ static struct link_counts count_links(const struct fc_view *view)
                 counts.local++;
             else if (place->state == DIALLING || place->state == ASKED)
                 counts.pending++;
-        } else if (place->state == ACTIVE) {
+        } else if (place->state == ACTIVE && !fc_registry_is_found(place)) {
             if (place->named)
                 counts.named++;
             else

@@ -44,7 +44,7 @@ uint32_t fc_registry_degree(const struct fc_view *view)
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++) {
         const struct fc_registry_place *place = &view->places[i];
-        if (place->state == ACTIVE && !place->named && !fc_registry_is_local(place))
+        if (place->state == ACTIVE && !place->named && !fc_registry_is_additional(place))
             count++;
     }
     return count;
@@ -58,14 +58,19 @@ bool fc_registry_may_seek(void *ctx, const struct fc_key *key)
      * - It is connected without being a neighbour (CONTACT), and it chose that link itself.
      * - The same, but this node is dial-only and opened the link for an audit. Such a node may have
      *   few hubs to choose from.
-     * - The link is a local fallback (local_hubs.h).
+     * - The link is an additional one.
      *
      * Nodes that recently failed or refused (`avoided`) and named hubs are never asked here. */
     bool idle = place && place->state == CONTACT &&
                 (!place->ours || (view->dial_only && place->purpose == AUDIT));
-    bool local = place && fc_registry_is_local(place) && place->state != LEAVING;
-    return (!place || idle || local) && !fc_view_noted(&view->avoided, key, view->now_us) &&
+    bool additional = place && fc_registry_is_additional(place) && place->state != LEAVING;
+    return (!place || idle || additional) && !fc_view_noted(&view->avoided, key, view->now_us) &&
            !fc_registry_is_named(view, key);
+}
+
+bool fc_registry_may_audit(void *ctx, const struct fc_key *key)
+{
+    return !fc_registry_find(ctx, key) && !fc_registry_is_named(ctx, key);
 }
 
 void fc_registry_retire(struct fc_view *view, struct fc_registry_place *place, uint64_t for_us)

@@ -74,17 +74,12 @@ static bool add_inbound(struct fc_view *view, const struct fc_key *key)
     return fc_registry_add(view, key) != NULL;
 }
 
-static uint64_t jitter(struct fc_view *view, uint64_t value_us)
-{
-    return value_us - value_us / 4 + view->host.random(view->host.ctx, value_us / 2 + 1);
-}
-
 /* -- looking for neighbours ------------------------------------------------------------------- */
 
 static void seek_later(struct fc_view *view)
 {
     uint32_t doublings = view->rejected < SEEK_DOUBLINGS_MAX ? view->rejected : SEEK_DOUBLINGS_MAX;
-    uint64_t at_us = view->now_us + jitter(view, (uint64_t)SEEK_MIN_US << doublings);
+    uint64_t at_us = view->now_us + fc_registry_jitter(view, (uint64_t)SEEK_MIN_US << doublings);
     if (fc_registry_degree(view) < active_low(view) && at_us < view->seek_at_us)
         view->seek_at_us = at_us;
 }
@@ -100,7 +95,9 @@ static void ask(struct fc_view *view, struct fc_registry_place *place)
 {
     struct fc_view_message message = {.kind = FC_VIEW_NEIGHBOR};
     bool alone = fc_registry_degree(view) == 0;
-    if (view->dial_only)
+    if (fc_registry_is_found(place))
+        message.priority = FC_VIEW_LOW;
+    else if (view->dial_only)
         message.priority = place->named ? FC_VIEW_HIGH : fc_hubs_priority(view);
     else if (alone)
         message.priority = FC_VIEW_HIGH;
@@ -114,19 +111,16 @@ static void ask(struct fc_view *view, struct fc_registry_place *place)
     fc_view_send(&view->host, &key, message);
 }
 
-static bool may_audit(void *ctx, const struct fc_key *key)
-{
-    return !fc_registry_find(ctx, key) && !fc_registry_is_named(ctx, key);
-}
-
 static void trim(struct fc_view *view);
 
 static bool start(struct fc_view *view, const struct fc_key *key, enum fc_registry_purpose purpose)
 {
     struct fc_registry_place *place = fc_registry_find(view, key);
     bool is_open = place != NULL;
-    if (place && fc_registry_is_local(place)) { /* the ordinary search has chosen it too */
+    if (place && fc_registry_is_additional(place)) { /* the ordinary search has chosen it too */
         place->purpose = purpose;
+        if (place->state == ACTIVE)
+            place->due_us = NEVER;
         fc_view_unnote(&view->missed, key);
         trim(view);
         seek_later(view);
@@ -173,7 +167,8 @@ static void seek(struct fc_view *view)
 /* Dials the named hubs that have no link; the host spaces out dials that keep failing. */
 static void seek_named(struct fc_view *view)
 {
-    view->named_at_us = view->named_count ? view->now_us + jitter(view, NAMED_RETRY_US) : NEVER;
+    view->named_at_us =
+        view->named_count ? view->now_us + fc_registry_jitter(view, NAMED_RETRY_US) : NEVER;
     for (uint32_t i = 0; i < view->named_count; i++) {
         const struct fc_registry_place *place = fc_registry_find(view, &view->named[i]);
         if (place ? place->state == CONTACT && (!place->ours || place->purpose == AUDIT)
@@ -185,24 +180,22 @@ static void seek_named(struct fc_view *view)
 static bool is_auditing(const struct fc_view *view)
 {
     for (uint32_t i = 0; i < view->count; i++)
-        if (view->places[i].purpose != SEEK && view->places[i].ours && !view->places[i].named &&
-            view->places[i].state < ACTIVE)
+        if (!fc_registry_is_found(&view->places[i]) && view->places[i].purpose != SEEK &&
+            view->places[i].ours && !view->places[i].named && view->places[i].state < ACTIVE &&
+            !(view->dial_only && view->places[i].purpose == AUDIT))
             return true;
     return false;
 }
 
-/* A dial-only node moves at most one link to a better hub, and audits only to compare and to find a
- * near hub: joining overlays is left to the reachable nodes. */
-static void audit_hubs(struct fc_view *view)
+/* A dial-only node moves at most one link at a time to a better hub. Its audits (hub_audits.h) only
+ * compare and find a near hub: joining overlays is left to the reachable nodes. */
+static void improve_hubs(struct fc_view *view)
 {
     struct fc_key key;
-    view->audit_at_us = view->now_us + jitter(view, AUDIT_US);
-    if (is_auditing(view))
-        return;
-    if (fc_registry_degree(view) >= active_low(view) && fc_hubs_pick_better(view, &key))
+    view->audit_at_us = view->now_us + fc_registry_jitter(view, AUDIT_US);
+    if (!is_auditing(view) && fc_registry_degree(view) >= active_low(view) &&
+        fc_hubs_pick_better(view, &key))
         start(view, &key, SWAP);
-    if (fc_hubs_may_audit(view) && fc_view_pick(&view->host, may_audit, view, &key))
-        start(view, &key, AUDIT);
 }
 
 /* One random node that is no neighbour: both sides compare what they hold, which joins catalogues;
@@ -215,7 +208,8 @@ static void audit(struct fc_view *view)
     uint64_t every = nodes > SWAP_NODES ? SWAP_EVERY * nodes / SWAP_NODES : SWAP_EVERY;
     enum fc_registry_purpose purpose = view->host.random(view->host.ctx, every) == 0 ? SWAP : AUDIT;
     uint32_t missed = view->missed.count;
-    view->audit_at_us = view->now_us + jitter(view, missed ? AUDIT_MISSED_US : AUDIT_US);
+    view->audit_at_us =
+        view->now_us + fc_registry_jitter(view, missed ? AUDIT_MISSED_US : AUDIT_US);
     if (is_auditing(view))
         return; /* one at a time */
     bool found = false;
@@ -226,7 +220,7 @@ static void audit(struct fc_view *view)
         if (!found)
             fc_view_unnote(&view->missed, &key);
     }
-    if (found || fc_view_pick(&view->host, may_audit, view, &key))
+    if (found || fc_view_pick(&view->host, fc_registry_may_audit, view, &key))
         start(view, &key, purpose);
 }
 
@@ -323,9 +317,9 @@ static bool make_room(struct fc_view *view, const struct fc_key *asker)
 static void activate(struct fc_view *view, struct fc_registry_place *place)
 {
     place->state = ACTIVE;
-    place->due_us = NEVER;
+    place->due_us = fc_registry_is_found(place) ? view->now_us + FC_FOUND_LINK_US : NEVER;
     struct fc_key key = place->key;
-    if (!fc_registry_is_local(place))
+    if (!fc_registry_is_additional(place))
         fc_view_unnote(&view->missed, &key);
     view->host.activate(view->host.ctx, &key);
 }
@@ -377,6 +371,8 @@ static void trim(struct fc_view *view)
         struct fc_registry_place *victim = view->dial_only ? fc_local_hubs_surplus(view) : NULL;
         if (!victim && view->dial_only)
             victim = fc_hubs_surplus(view);
+        if (!victim)
+            victim = fc_hub_audits_surplus(view);
         if (!victim && fc_registry_degree(view) > view->host.active_max)
             victim = random_victim(view, &view->host.self);
         if (!victim)
@@ -398,7 +394,7 @@ static void on_accepted(struct fc_view *view, struct fc_registry_place *place)
     for (uint32_t i = 0; view->dial_only && purpose == NEAR && i < view->count; i++)
         view->places[i].near = false; /* one near hub is enough */
     place->near = purpose == NEAR && !place->named;
-    if (purpose != LOCAL)
+    if (purpose != LOCAL && purpose != FOUND)
         view->rejected = 0;
     activate(view, place);
     if (full && fc_registry_find(view, &key))
@@ -417,7 +413,12 @@ static void on_reply(struct fc_view *view, const struct fc_key *key, bool accept
         fc_registry_disconnect(view, place); /* it took too long */
     } else if (place->state == ASKED && accepted) {
         on_accepted(view, place);
-    } else if (place->state == ASKED && fc_registry_is_local(place)) {
+    } else if (place->state == ASKED && fc_registry_is_found(place)) {
+        place->state = CONTACT; /* the audit goes on, or the record might not be fetched */
+        place->purpose = AUDIT;
+        place->due_us = view->now_us + CONTACT_US;
+        fc_hubs_on_refused(view, key);
+    } else if (place->state == ASKED && fc_registry_is_additional(place)) {
         fc_registry_leave(view, place);
     } else if (place->state == ASKED) {
         /* The link stays a while: a newcomer learns over it who else there is. */
@@ -511,7 +512,7 @@ static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound
     view->now_us = now_us;
     fc_visits_opened(&view->visits, key, now_us);
     struct fc_registry_place *place = fc_registry_find(view, key);
-    bool local = place && fc_registry_is_local(place);
+    bool local = place && fc_registry_is_additional(place);
     bool came_back = !local && fc_view_unnote(&view->missed, key);
     if (!place && !fc_served_has(&view->served, key) && add_inbound(view, key))
         place = fc_registry_find(view, key);
@@ -557,8 +558,8 @@ static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t n
         return;
     struct fc_registry_place lost = *place;
     fc_registry_leave(view, place);
-    if (fc_registry_is_local(&lost))
-        return; /* what becomes of a local link must not reorder the ordinary search */
+    if (fc_registry_is_additional(&lost))
+        return; /* what becomes of an additional link must not reorder the ordinary search */
     if (lost.state == ACTIVE) {
         miss(view, key);
         fc_hubs_on_lost(view);
@@ -583,7 +584,7 @@ static void on_replaced(struct fc_view *view, const struct fc_key *key, uint64_t
         fc_registry_leave(view, place);
         return;
     }
-    if (place->state == ACTIVE && !fc_registry_is_local(place))
+    if (place->state == ACTIVE && !fc_registry_is_additional(place))
         place->purpose = place->near ? NEAR : SEEK;
     place->state = DIALLING;
     place->near = false;
@@ -599,7 +600,7 @@ static void on_unreachable(struct fc_view *view, const struct fc_key *key, uint6
     if (!place || place->state != DIALLING)
         return;
     enum fc_registry_purpose purpose = place->purpose;
-    bool local = fc_registry_is_local(place);
+    bool local = fc_registry_is_additional(place);
     fc_registry_leave(view, place);
     if (local)
         return;
@@ -627,12 +628,22 @@ static void run_due(struct fc_view *view, struct fc_registry_place *place)
         ask(view, place);
         return;
     }
+    if (due.state == CONTACT && due.purpose == FOUND) {
+        ask(view, place);
+        return;
+    }
+    if (due.state == ACTIVE) { /* an additional link has had its time, unless it was named since */
+        place->due_us = NEVER;
+        if (!due.named)
+            fc_registry_disconnect(view, place);
+        return;
+    }
     if (due.state == CONTACT && fc_visits_holds(&view->visits, &due.key)) {
         place->due_us = view->now_us + CROWD_US;
         return;
     }
     fc_registry_leave(view, place);
-    if (fc_registry_is_local(&due))
+    if (fc_registry_is_additional(&due))
         return;
     if (due.state == DIALLING)
         miss(view, &due.key);
@@ -655,8 +666,10 @@ static void on_tick(struct fc_view *view, uint64_t now_us)
     if (view->seek_at_us <= now_us)
         seek(view);
     if (view->audit_at_us <= now_us)
-        (view->dial_only ? audit_hubs : audit)(view);
+        (view->dial_only ? improve_hubs : audit)(view);
     struct fc_key key;
+    if (fc_hub_audits_pick(view, &key))
+        start(view, &key, AUDIT);
     if (fc_redraw_pick(view, fc_registry_may_seek, &key))
         start(view, &key, SWAP);
     while (fc_local_hubs_pick(view, &key))
@@ -668,6 +681,7 @@ static uint64_t deadline_us(const struct fc_view *view)
 {
     uint64_t at_us = fc_earlier(view->seek_at_us, view->audit_at_us);
     at_us = fc_earlier(at_us, fc_redraw_deadline_us(view));
+    at_us = fc_earlier(at_us, fc_hub_audits_deadline_us(view));
     at_us = fc_earlier(at_us, fc_local_hubs_deadline_us(view));
     at_us = fc_earlier(at_us, view->visits.due_us);
     at_us = fc_earlier(at_us, view->named_at_us);
@@ -689,6 +703,8 @@ const struct fc_view_ops fc_view_registry = {
     .on_replaced = on_replaced,
     .on_unreachable = on_unreachable,
     .on_message = on_message,
+    .audits_hub = fc_hub_audits_includes,
+    .on_finding = fc_hub_audits_on_finding,
     .on_tick = on_tick,
     .deadline_us = deadline_us,
 };

@@ -20,6 +20,7 @@
 #define FC_NET_VIEW_REGISTRY_INTERNAL_H
 
 #include "net/view/bootstrap_visits.h"
+#include "net/view/hub_audits.h"
 #include "net/view/hub_selection.h"
 #include "net/view/local_hubs.h"
 #include "net/view/message.h"
@@ -39,7 +40,7 @@ enum {
     IDLE_US = 60 * SECOND_US, /* lifetime of an unused inbound link */
     CROWD = 64,               /* above this many links, CROWD_US replaces IDLE_US */
     CROWD_US = 5 * SECOND_US,
-    AUDIT_US = 30 * SECOND_US,        /* between audits */
+    AUDIT_US = 30 * SECOND_US,        /* between audits, or searches for a better hub */
     AUDIT_MISSED_US = 10 * SECOND_US, /* the same while some nodes are missed */
     SWAP_EVERY = 16,                  /* one in this many audits replaces a neighbour */
     /* In a federation with more nodes than this, each node replaces neighbours less often, so that
@@ -74,6 +75,7 @@ enum fc_registry_purpose {
     NEAR,  /* to replace a neighbour with a longer round trip */
     NAMED, /* the operator named this hub */
     LOCAL, /* to reach a hub in its own country (local_hubs.h) */
+    FOUND, /* the hub had a record that the others did not supply (hub_audits.h) */
 };
 
 /* A link with a reachable node, or a dial in progress. */
@@ -103,7 +105,8 @@ struct fc_view {
     struct fc_view_host host;
     struct fc_registry_place *places; /* links with reachable nodes, and dials under way */
     uint32_t count, cap;
-    /* The current time, and when the next search for a neighbour and the next audit are due. */
+    /* The current time, and when the next search for a neighbour and the next audit are due. A
+     * dial-only node searches for a better hub at `audit_at_us`. */
     uint64_t now_us, seek_at_us, audit_at_us;
     uint32_t rejected; /* consecutive failures to find a neighbour */
     bool starved;      /* the last search found no node to ask */
@@ -117,6 +120,7 @@ struct fc_view {
     struct fc_served_nodes served; /* links with dial-only nodes */
     bool dial_only;                /* this node has no endpoint */
     struct fc_hubs hubs;           /* a dial-only node's ranking of hubs */
+    struct fc_hub_audits audits;   /* a dial-only node's audits */
     struct fc_local_hubs local;    /* a dial-only node's fallback to hubs in its country */
     struct fc_key *named;          /* the named hubs; NULL until there is one */
     uint32_t named_count;
@@ -132,6 +136,24 @@ static inline bool fc_registry_is_local(const struct fc_registry_place *place)
     return place->purpose == LOCAL && !place->named;
 }
 
+/* An additional link with a hub whose audit made a finding: see hub_audits.h. */
+static inline bool fc_registry_is_found(const struct fc_registry_place *place)
+{
+    return place->purpose == FOUND && !place->named;
+}
+
+/* An additional link never takes the place of another, and the search for neighbours ignores it. */
+static inline bool fc_registry_is_additional(const struct fc_registry_place *place)
+{
+    return fc_registry_is_local(place) || fc_registry_is_found(place);
+}
+
+/* A random time within a quarter of `value_us`. */
+static inline uint64_t fc_registry_jitter(const struct fc_view *view, uint64_t value_us)
+{
+    return value_us - value_us / 4 + view->host.random(view->host.ctx, value_us / 2 + 1);
+}
+
 /* -- neighbour_table.c ------------------------------------------------------------------------- */
 
 /* Returns NULL if there is no link or dial. The pointer is valid until the next call to the
@@ -145,7 +167,7 @@ struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_
  * other is dropped at once. */
 void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place);
 
-/* The number of reachable neighbours, without the named and the local hubs. */
+/* The number of reachable neighbours, without named hubs and additional links. */
 uint32_t fc_registry_degree(const struct fc_view *view);
 
 /* Drops the link or dial at once. The table's last entry is moved into `place`. */
@@ -158,6 +180,10 @@ bool fc_registry_is_named(const struct fc_view *view, const struct fc_key *key);
 
 /* Whether a node may be asked to become a neighbour now. `ctx` is the view. */
 bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
+
+/* Whether a node may be audited now: it has no link or dial, and is not named. `ctx` is the view.
+ */
+bool fc_registry_may_audit(void *ctx, const struct fc_key *key);
 
 /* -- redraw.c ---------------------------------------------------------------------------------- */
 

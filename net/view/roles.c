@@ -84,7 +84,7 @@ static void update_named_hubs(struct fc_view *view)
 }
 
 /* Notes whether this node itself is dial-only. If that has changed, the links that were chosen for
- * their round trip (`near`) or their country (LOCAL) become ordinary ones. */
+ * their round trip (`near`), their country (LOCAL) or a finding become ordinary ones. */
 static void update_own_role(struct fc_view *view)
 {
     struct fc_view_node self;
@@ -97,7 +97,9 @@ static void update_own_role(struct fc_view *view)
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
         place->near = false;
-        if (place->purpose == LOCAL)
+        if (place->purpose == FOUND && place->state == ACTIVE)
+            place->due_us = NEVER;
+        if (place->purpose == LOCAL || place->purpose == FOUND)
             place->purpose = SEEK;
         /* A hub may have asked to be a neighbour before this node knew that it is dial-only. Count
          * such a link as this node's own choice, so that a better hub can replace it

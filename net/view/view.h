@@ -93,6 +93,11 @@ struct fc_view_ops {
                        uint64_t now_us);
     /* News is about to go over the active links. NULL: of no interest. */
     void (*on_news)(struct fc_view *view, uint64_t now_us);
+    /* Whether this is a dial-only node that has dialled the hub only to compare data; and that such
+     * a hub had a record that the node's own hubs did not supply. Neither calls the host. Both
+     * NULL: the view makes no use of that. */
+    bool (*audits_hub)(struct fc_view *view, const struct fc_key *key);
+    void (*on_finding)(struct fc_view *view, const struct fc_key *key, uint64_t now_us);
     void (*on_tick)(struct fc_view *view, uint64_t now_us);
     uint64_t (*deadline_us)(const struct fc_view *view);
 };

@@ -23,6 +23,9 @@ static struct scene {
     uint32_t per_operator;          /* hubs */
     uint32_t named[2], named_count; /* by every node */
     uint32_t hub_full, no_room, messages, dials;
+    struct fc_view *last_view; /* of the node that started last, which is the last node */
+    void *last_ctx;
+    uint32_t dialled[256], dialled_count; /* by that node */
     struct fc_view_host inner;
     struct fc_view_ops ops;
 } scene;
@@ -51,6 +54,8 @@ static void node_at(void *ctx, size_t index, struct fc_view_node *out)
 static void dial(void *ctx, const struct fc_key *key)
 {
     scene.dials++;
+    if (ctx == scene.last_ctx && scene.dialled_count < 256)
+        scene.dialled[scene.dialled_count++] = fc_light_node_of(scene.light, key);
     scene.inner.dial(ctx, key);
 }
 
@@ -70,7 +75,10 @@ static enum fc_err create(const struct fc_view_host *host, struct fc_view **view
     changed.dial = dial;
     changed.named = named;
     changed.dial_only_max = scene.capacity;
-    return fc_view_registry.create(&changed, view);
+    enum fc_err err = fc_view_registry.create(&changed, view);
+    scene.last_view = *view;
+    scene.last_ctx = host->ctx;
+    return err;
 }
 
 static void on_limit(void *ctx, const char *code, uint64_t value)
@@ -391,6 +399,59 @@ static void local_hubs_gain_no_links_from_an_outage(void **state)
     assert_in_range(links_after_an_outage(true), 0, if_foreign * 11 / 10);
 }
 
+static void audits_walk_the_operators_whether_or_not_they_answer(void **state)
+{
+    (void)state;
+    enum { HUBS = 40, OPERATORS = 20 };
+    start((struct scene){.nodes = HUBS + 1, .hubs = HUBS, .per_operator = HUBS / OPERATORS});
+    run(100ULL * SECOND);
+    static uint32_t linked[HUBS];
+    assert_int_equal(fc_light_neighbours(scene.light, HUBS, linked, HUBS), 3);
+    for (uint32_t hub = 0; hub < HUBS; hub++)
+        if (links_to(HUBS, hub, hub + 1) == 0)
+            fc_network_freeze(fc_light_network(scene.light), hub, true);
+    scene.dialled_count = 0;
+    run(600ULL * SECOND);
+    assert_in_range(scene.dialled_count, 56, 64);
+    for (uint32_t i = 1; i < scene.dialled_count; i++)
+        for (uint32_t back = 1; back <= i && back <= OPERATORS; back++)
+            assert_int_equal(scene.dialled[i] / 2 == scene.dialled[i - back] / 2,
+                             back == OPERATORS);
+}
+
+/* Makes the last node's next audit find something, and returns the hub. */
+static uint32_t stage_finding(void)
+{
+    for (scene.dialled_count = 0; scene.dialled_count == 0;)
+        run(100ULL * MS);
+    run(SECOND);
+    const struct fc_key key = fc_light_key(scene.dialled[0]);
+    assert_true(fc_view_registry.audits_hub(scene.last_view, &key));
+    fc_view_registry.on_finding(scene.last_view, &key,
+                                fc_network_now_us(fc_light_network(scene.light)));
+    return scene.dialled[0];
+}
+
+static void findings_add_two_links_for_a_day_and_replace_none(void **state)
+{
+    (void)state;
+    enum { HUBS = 8 };
+    uint32_t ranked[HUBS], found[4];
+    start((struct scene){.nodes = HUBS + 1, .hubs = HUBS});
+    run(100ULL * SECOND);
+    assert_int_equal(fc_light_neighbours(scene.light, HUBS, ranked, HUBS), 3);
+    for (uint32_t i = 0; i < 4; i++)
+        found[i] = stage_finding();
+    run(86000ULL * SECOND);
+    expect_links(5, 5);
+    for (uint32_t i = 0; i < 4; i++)
+        assert_int_equal(links_to(HUBS, found[i], found[i] + 1), i >= 2);
+    run(500ULL * SECOND);
+    expect_links(3, 3);
+    for (uint32_t i = 0; i < 3; i++)
+        assert_int_equal(links_to(HUBS, ranked[i], ranked[i] + 1), 1);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_teardown(name, end)
@@ -408,6 +469,8 @@ int main(void)
         TEST(a_near_hub_is_found_and_kept),
         TEST(a_country_that_is_cut_off_finds_its_own_hub),
         TEST(local_hubs_gain_no_links_from_an_outage),
+        TEST(audits_walk_the_operators_whether_or_not_they_answer),
+        TEST(findings_add_two_links_for_a_day_and_replace_none),
         TEST(a_named_hub_is_kept_retried_and_replaced),
         TEST(reachable_nodes_that_name_each_other_stay_linked),
     };
