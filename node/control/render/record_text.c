@@ -248,17 +248,30 @@ static void show_takedown(const struct shown *at, const struct fc_takedown *take
     }
 }
 
+/* A descriptor can hold any text, even after its signer's removal, and no takedown reaches it.
+ * Nodes must keep it all the same, because it is part of the digest of records. */
+static bool hides_text_of(const struct fc_ledger *ledger, const struct fc_hash *participant)
+{
+    struct fc_participant member;
+    return ledger &&
+           (fc_ledger_participant(ledger, participant, &member) != FC_OK || member.revocation);
+}
+
 static void show_descriptor(const struct shown *at, const struct fc_descriptor *descriptor)
 {
+    const bool is_hidden = hides_text_of(at->ledger, &descriptor->participant);
     show_hash(at, "participant", descriptor->participant.b);
     show_hash(at, "node_key", descriptor->node_key.b);
     const struct fc_node_tag tag = fc_node_tag_read(descriptor->region);
-    show_text(at, "region", fc_cut_off_is(descriptor) ? fc_span_str("") : tag.region);
+    show_text(at, "region", is_hidden || fc_cut_off_is(descriptor) ? fc_span_str("") : tag.region);
     show_uint(at, "seq", descriptor->seq);
     show_time(at, "time", descriptor->time_ms);
     if (descriptor->retired)
         show_text(at, "state", fc_span_str("retired"));
-    show_endpoints(at, descriptor->endpoints, descriptor->endpoint_count);
+    show_endpoints(at, descriptor->endpoints, is_hidden ? 0 : descriptor->endpoint_count);
+    if (is_hidden)
+        show_text(at, "not_shown",
+                  fc_span_str("region and endpoints: its signer is revoked or no member"));
 }
 
 static void show_evidence(const struct shown *at, const struct fc_evidence *evidence)
