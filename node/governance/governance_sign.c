@@ -13,6 +13,7 @@
 #include "node/governance/signed_decisions.h"
 #include "node/governance/signing.h"
 #include "store/core/ledger/lapse.h"
+#include "store/core/ledger/numbers.h"
 #include "store/util/os/file.h"
 
 /* A file on its way, and which of its records are signed now. */
@@ -422,6 +423,21 @@ static bool check_effects(const struct fc_cli *cli, const char *path, struct bat
     return skip;
 }
 
+static enum fc_exit check_numbers(const struct fc_cli *cli, const char *path,
+                                  const struct batch *batch, const struct fc_ledger *ledger)
+{
+    for (size_t i = 0; i < batch->file.count; i++) {
+        if (!batch->chosen[i] || !fc_ledger_record_is_far_ahead(ledger, &batch->file.records[i]))
+            continue;
+        fc_cli_warn(cli,
+                    "%s was not signed: its numbers are so high that it may block the participant. "
+                    "To sign it anyway, run fedcat review %s --only ID",
+                    path, path);
+        return FC_EXIT_REFUSED;
+    }
+    return FC_EXIT_OK;
+}
+
 enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance_input *input,
                                   const char *path, enum fc_record_type type)
 {
@@ -455,6 +471,8 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
                 fc_records_warn_behind(cli, input->records, ledger, found);
             status = fc_duplicates_confirm(cli, ledger, &batch.file);
         }
+        if (status == FC_EXIT_OK && ledger)
+            status = check_numbers(cli, path, &batch, ledger);
         for (size_t i = 0; i < batch.file.count && status == FC_EXIT_OK; i++)
             if (batch.chosen[i] && !fc_entry_preview_allows(cli, &batch.file.records[i]))
                 status = FC_EXIT_REFUSED;

@@ -44,6 +44,7 @@ struct fc_review_item {
     bool received_over_http; /* received over HTTP and stored only in applications/ */
     bool saved; /* it was read from the output file, and stays there even without a signature */
     bool declined_here; /* one of the governor keys in use has declined it */
+    bool declined;      /* some governor has */
     bool chosen;        /* the governor chose to sign it */
 
     /* Warnings from duplicates.h. `duplicates` has a line for each other participant with the same

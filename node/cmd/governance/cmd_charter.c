@@ -9,12 +9,15 @@
 #include "store/util/merkle.h"
 
 /* `charter sign|show|rotate|refresh|pin`. */
+enum { OMITTED_MAX = 64 };
+
 struct input {
     struct fc_governance_input common;
     const char *verb, *target, *name;
     char *add[FC_GOVERNORS_MAX];
     char *drop[FC_GOVERNORS_MAX];
-    uint32_t add_count, drop_count;
+    char *omit[OMITTED_MAX];
+    uint32_t add_count, drop_count, omit_count;
     uint64_t quorum, admit;
 };
 
@@ -24,6 +27,10 @@ static const struct fc_option options[] = {
      FC_TEXTS(add, add_count)},
     {"drop", 0, "NAME|KEY", "rotate: remove a governor (may be repeated)",
      FC_TEXTS(drop, drop_count)},
+    {"omit", 0, "HASH",
+     "rotate: do not carry this decision over, which undoes it; needs --allow-lapse (may be "
+     "repeated)",
+     FC_TEXTS(omit, omit_count)},
     {"quorum", 0, "N", "rotate: signatures required to replace the new charter",
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
     {"admit", 0, "N", "rotate: signatures required to admit, revoke and take down",
@@ -51,6 +58,8 @@ static void check(struct argp_state *state)
     if (input->target && strcmp(input->verb, "rotate") == 0)
         argp_error(state, "charter rotate takes no argument: it starts from this node's current "
                           "charter, or from the one in --records FILE");
+    if (input->omit_count && (strcmp(input->verb, "rotate") != 0 || !input->common.allow_lapse))
+        argp_error(state, "--omit goes with charter rotate and --allow-lapse");
     if (strcmp(input->verb, "refresh") == 0 &&
         (input->name || input->add_count || input->drop_count || input->quorum || input->admit))
         argp_error(state,
@@ -121,12 +130,42 @@ static enum fc_exit show(struct fc_cli *cli, const struct input *input)
     return status;
 }
 
+static enum fc_exit check_omitted(struct fc_cli *cli, const struct input *input,
+                                  const struct fc_ledger *ledger)
+{
+    struct fc_hash hash;
+    for (uint32_t i = 0; i < input->omit_count; i++) {
+        if (fc_cli_hash(input->omit[i], &hash) == FC_OK && fc_ledger_in_force(ledger, &hash))
+            continue;
+        fc_cli_warn(cli, "--omit %.80s: not the hash of a decision in force; see fedcat log --full",
+                    input->omit[i]);
+        return FC_EXIT_USAGE;
+    }
+    return FC_EXIT_OK;
+}
+
+static void remove_omitted(const struct input *input, struct fc_buf *hashes)
+{
+    struct fc_hash omitted;
+    size_t kept = 0;
+    for (size_t at = 0; at < hashes->len; at += sizeof omitted.b) {
+        bool stays = true;
+        for (uint32_t i = 0; stays && i < input->omit_count; i++)
+            stays = fc_cli_hash(input->omit[i], &omitted) != FC_OK ||
+                    memcmp(omitted.b, hashes->data + at, sizeof omitted.b) != 0;
+        memmove(hashes->data + kept, hashes->data + at, sizeof omitted.b);
+        kept += stays ? sizeof omitted.b : 0;
+    }
+    hashes->len = kept;
+}
+
 /* Certificates, revocations and takedowns that count today: what the next charter takes along. */
-static enum fc_err carry_over(const struct fc_ledger *ledger, struct fc_charter *next,
-                              struct fc_buf *record)
+static enum fc_err carry_over(const struct input *input, const struct fc_ledger *ledger,
+                              struct fc_charter *next, struct fc_buf *record)
 {
     struct fc_buf hashes = {0}, body = {0};
     enum fc_err err = fc_ledger_carry_over(ledger, FC_CARRIED_MAX, &hashes);
+    remove_omitted(input, &hashes);
     if (err == FC_OK && hashes.len > 0) {
         next->carried_count = (uint32_t)(hashes.len / 32);
         next->carried = fc_merkle_root(fc_buf_span(&hashes));
@@ -217,7 +256,7 @@ static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
         warn_if_apart(cli, ledger);
     next->carried_count = 0;
     next->carried = (struct fc_hash){{0}};
-    enum fc_err err = carry_over(ledger, next, &carry);
+    enum fc_err err = carry_over(input, ledger, next, &carry);
     if (err == FC_OK)
         err = fc_charter_body(next, &body);
     if (err == FC_E_BOUND)
@@ -250,6 +289,8 @@ static enum fc_exit rotate(struct fc_cli *cli, struct input *input, const struct
     if (input->name)
         next.name = fc_span_str(input->name);
     enum fc_exit status = input->name ? fc_governance_text(cli, "--name", input->name) : FC_EXIT_OK;
+    if (status == FC_EXIT_OK)
+        status = check_omitted(cli, input, ledger);
     if (status == FC_EXIT_OK)
         status = change_governors(cli, input, &next);
     if (status == FC_EXIT_OK)

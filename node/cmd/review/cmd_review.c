@@ -50,8 +50,8 @@ static const struct fc_option options[] = {
      "in keys/)",
      FC_TEXTS(common.keys, common.key_count)},
     {"yes", 'y', NULL,
-     "Sign everything pending without prompting, not only FILE; skips readmissions and possible "
-     "duplicates",
+     "Sign everything pending without prompting, not only FILE; skips readmissions, possible "
+     "duplicates, declined items and extreme numbers",
      FC_FLAG(yes)},
     {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
      FC_TEXTS(only, only_count)},
@@ -150,24 +150,27 @@ static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_
 
 /* Chooses every item, except those already signed with these keys and those that need an explicit
  * choice: lapsed decisions that no current governor signed (`unverified`), declined items,
- * readmissions and possible duplicates. */
-static void choose_all(const struct fc_cli *cli, struct fc_review *review)
+ * readmissions, possible duplicates, and records with extreme numbers. */
+static void choose_all(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                       struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = !review->items[i].signed_here && !review->items[i].unverified;
     fc_review_skip_declined(cli, review);
     fc_review_skip_readmissions(cli, review);
     fc_review_skip_duplicates(cli, review);
+    fc_review_skip_far_ahead(cli, ledger, review);
 }
 
 /* Parses "all", "none" or "1 3 4"; returns false for anything else. */
-static bool choose_numbers(const struct fc_cli *cli, struct fc_review *review, const char *text)
+static bool choose_numbers(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                           struct fc_review *review, const char *text)
 {
     /* An earlier answer that was not understood may have chosen some items. */
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = false;
     if (strcmp(text, "all") == 0)
-        choose_all(cli, review);
+        choose_all(cli, ledger, review);
     if (strcmp(text, "all") == 0 || strcmp(text, "none") == 0)
         return true;
     while (*text) {
@@ -183,7 +186,8 @@ static bool choose_numbers(const struct fc_cli *cli, struct fc_review *review, c
     return true;
 }
 
-static enum fc_exit prompt_for_choice(struct fc_cli *cli, struct fc_review *review)
+static enum fc_exit prompt_for_choice(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                      struct fc_review *review)
 {
     static const struct fc_question which = {
         "--yes", "\nSign which? all, none, or numbers such as 1 3", "none", NULL};
@@ -193,7 +197,7 @@ static enum fc_exit prompt_for_choice(struct fc_cli *cli, struct fc_review *revi
     while (!understood && ask.status == FC_EXIT_OK) {
         const char *text = NULL;
         fc_ask_text(&ask, &which, &text);
-        understood = text && choose_numbers(cli, review, text);
+        understood = text && choose_numbers(cli, ledger, review, text);
     }
     if (!ask.terminal)
         fc_cli_note(cli, "\nTo sign, use --yes for all items or --only ID");
@@ -386,7 +390,8 @@ static bool has_incomplete_item(const struct fc_review *review)
 
 /* Marks items as `chosen`, according to --hash, --only or --yes, or else by prompting. */
 static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
-                           const struct fc_own_keys *own_keys, struct fc_review *review)
+                           const struct fc_ledger *ledger, const struct fc_own_keys *own_keys,
+                           struct fc_review *review)
 {
     if (own_keys->count == 0 && (input->yes || input->only_count > 0 || input->hash)) {
         fc_cli_warn(cli, "no governor key found: specify yours with --key");
@@ -397,9 +402,9 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
     if (input->only_count > 0)
         return choose_ids(cli, input, review);
     if (input->yes)
-        choose_all(cli, review);
+        choose_all(cli, ledger, review);
     else if (own_keys->count > 0 && review->count > 0 && !cli->json)
-        return prompt_for_choice(cli, review);
+        return prompt_for_choice(cli, ledger, review);
     else if (has_incomplete_item(review) && !cli->json)
         fc_cli_note(cli, "\nTo sign, specify your governor key with --key");
     return FC_EXIT_OK;
@@ -531,7 +536,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     if (status == FC_EXIT_OK && !cli->json)
         fc_review_print(cli, &review, ledger);
     if (status == FC_EXIT_OK)
-        status = choose(cli, input, own_keys, &review);
+        status = choose(cli, input, ledger, own_keys, &review);
     fc_review_choose_parts(&review);
     if (status == FC_EXIT_OK)
         status = check_terms(cli, input, &review);

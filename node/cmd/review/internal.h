@@ -65,11 +65,11 @@ enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own
                                const struct fc_ledger *ledger, const char *reason,
                                struct fc_review *review);
 
-/* Sets `declined_here` on the items that one of these keys has declined. */
+/* Marks the items that are `declined`, and `declined_here` with one of these keys. */
 void fc_review_find_declined(const struct fc_cli *cli, const struct fc_own_keys *own,
                              const struct fc_ledger *ledger, struct fc_review *review);
 
-/* Deselects the items that are `declined_here`. */
+/* Deselects the items that are `declined`. */
 void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review);
 /* These two show who has declined the item and why, as text and as JSON. */
 void fc_review_declines_print(const struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -122,5 +122,8 @@ void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item
 
 /* Deselects the possible duplicates after "all" was chosen, and says how to sign each. */
 void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *review);
+/* Deselects the items whose numbers could block their participant. */
+void fc_review_skip_far_ahead(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                              struct fc_review *review);
 
 #endif

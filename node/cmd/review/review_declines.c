@@ -95,6 +95,7 @@ void fc_review_find_declined(const struct fc_cli *cli, const struct fc_own_keys 
     struct fc_declines declines;
     for (size_t i = 0; i < review->count; i++) {
         read_declines(cli, ledger, &review->items[i], &declines);
+        review->items[i].declined = declines.count > 0;
         for (uint32_t j = 0; j < declines.count; j++)
             for (uint32_t k = 0; k < own->count; k++)
                 if (fc_key_eq(&declines.items[j].governor, &own->keys[k]))
@@ -106,11 +107,20 @@ void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        if (!item->declined_here || !item->chosen)
+        if (!item->declined || !item->chosen)
             continue;
         item->chosen = false;
         const char *hex = fc_hex_of(&item->stable_id);
-        fc_cli_note(cli, "%.8s was not signed, because you declined it; use --only %.8s", hex, hex);
+        if (item->declined_here) {
+            fc_cli_note(cli, "%.8s was not signed, because you declined it; use --only %.8s", hex,
+                        hex);
+        } else if (!fc_tally_complete(&item->tally)) {
+            review->skipped = true;
+            fc_cli_warn(cli,
+                        "%.8s was not signed: another governor has declined it. If you disagree "
+                        "with the reason, sign it with --only %.8s",
+                        hex, hex);
+        }
     }
 }
 

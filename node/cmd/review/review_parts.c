@@ -126,7 +126,7 @@ void fc_review_choose_parts(struct fc_review *review)
         const struct fc_review_item *dataset_item = dataset_item_of(review, part);
         /* A part follows a dataset that was chosen or declined. Otherwise it keeps its own
          * choice. */
-        if (dataset_item->chosen || dataset_item->declined_here)
+        if (dataset_item->chosen || dataset_item->declined)
             part->chosen = dataset_item->chosen;
     }
 }

@@ -5,6 +5,7 @@
 
 #include "node/governance/duplicates.h"
 #include "node/governance/records_age.h"
+#include "store/core/ledger/numbers.h"
 
 /* Fills in the item's `duplicates` and `shared_site` as lines of text, and `conflicts` with the
  * same information as a JSON array. */
@@ -74,6 +75,23 @@ void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *revie
         fc_cli_warn(cli,
                     "%.8s was not signed: its name, URL or key is already another "
                     "participant's. If it is no duplicate, sign it with --only %.8s",
+                    hex, hex);
+    }
+}
+
+void fc_review_skip_far_ahead(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                              struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (!item->chosen || !fc_ledger_record_is_far_ahead(ledger, &item->parsed))
+            continue;
+        item->chosen = false;
+        review->skipped = true;
+        const char *hex = fc_hex_of(&item->stable_id);
+        fc_cli_warn(cli,
+                    "%.8s was not signed: its numbers are so high that it may block the "
+                    "participant. Decline it, or sign it anyway with --only %.8s",
                     hex, hex);
     }
 }

@@ -6,6 +6,7 @@
 enum { KEYS_SHOWN = 16, NAME_COLUMNS = 60 };
 
 struct row {
+    char message[FC_KEY_PROBLEM_TEXT_BYTES];
     enum fc_key_reason reason;
     char file[sizeof "keys/feed-.key" + FC_HOME_NAME_BYTES_MAX];
     struct fc_hash participant;
@@ -28,13 +29,16 @@ static uint32_t open_report(struct fc_unpack *in, struct fc_span report)
 
 static bool read_row(struct fc_unpack *in, struct row *row)
 {
-    fc_unpack_array(in, 4, 4);
+    const bool has_certificate = fc_unpack_array(in, 4, 5) == 5;
     row->reason = (enum fc_key_reason)fc_unpack_uint(in, FC_KEY_REASON_COUNT - 1);
     struct fc_span key_name = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
     row->participant = fc_message_get_hash(in);
     row->name = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
+    const struct fc_hash certificate =
+        has_certificate ? fc_message_get_hash(in) : (struct fc_hash){0};
     if (in->err != FC_OK)
         return false;
+    fc_key_problem_text(row->reason, &certificate, row->message);
     snprintf(row->file, sizeof row->file, "keys/feed-%.*s.key", (int)key_name.len,
              (const char *)key_name.data);
     return true;
@@ -66,7 +70,7 @@ void fc_key_report_print(struct fc_span report)
         }
         printf("with ");
         fc_terminal_put(stdout, fc_span_str(row.file), sizeof row.file, false);
-        printf(":\n            %s\n", fc_key_reason_text(row.reason));
+        printf(":\n            %s\n", row.message);
     }
     if (count > KEYS_SHOWN)
         printf("            and %u other keys, which --json lists\n", count - KEYS_SHOWN);
@@ -85,7 +89,7 @@ void fc_key_report_json(struct fc_json *json, struct fc_span report)
                         fc_hash_is_zero(&row.participant) ? NULL : row.participant.b);
         fc_json_span(json, "name", row.name);
         fc_json_text(json, "reason", fc_key_reason_name(row.reason));
-        fc_json_text(json, "message", fc_key_reason_text(row.reason));
+        fc_json_text(json, "message", row.message);
         fc_json_end(json);
     }
     fc_json_end(json);

@@ -11,9 +11,11 @@
 /* A key that is sealed with a passphrase is not reported, because the operator chose that. */
 static void add_key_problem(void *ctx, const struct fc_key_problem *problem)
 {
+    char text[FC_KEY_PROBLEM_TEXT_BYTES];
     if (problem->reason != FC_KEY_REASON_SEALED)
         fc_conditions_add(ctx, FC_CONDITION_KEY_CANNOT_SIGN, "keys/feed-%s.key: %s",
-                          problem->key_name, fc_key_reason_text(problem->reason));
+                          problem->key_name,
+                          fc_key_problem_text(problem->reason, &problem->certificate, text));
 }
 
 /* A "key gap" is something that the operator still has to do about a key, such as restoring a

@@ -1,5 +1,6 @@
 #include "node/state/home/key_problems.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "node/state/home/counter.h"
@@ -37,6 +38,8 @@ static const struct {
         {"missing", "the feed key is gone; put it back, or replace it with fedcat recover "
                     "PARTICIPANT --recovery KEY. If you "
                     "moved it on purpose, move its counter too, and delete feed-keys.json"},
+    [FC_KEY_REASON_EXHAUSTED] = {"exhausted", "its certificate has used up the feed's numbers; ask "
+                                              "the governors to run fedcat charter rotate --omit"},
 };
 
 const char *fc_key_reason_name(enum fc_key_reason reason)
@@ -47,6 +50,15 @@ const char *fc_key_reason_name(enum fc_key_reason reason)
 const char *fc_key_reason_text(enum fc_key_reason reason)
 {
     return reasons[reason].text;
+}
+
+const char *fc_key_problem_text(enum fc_key_reason reason, const struct fc_hash *certificate,
+                                char out[FC_KEY_PROBLEM_TEXT_BYTES])
+{
+    const bool has_hash = reason == FC_KEY_REASON_EXHAUSTED;
+    (void)snprintf(out, FC_KEY_PROBLEM_TEXT_BYTES, "%s%s%s", reasons[reason].text,
+                   has_hash ? " " : "", has_hash ? fc_hex_of(certificate) : "");
+    return out;
 }
 
 /* A feed key file in this home. */
@@ -119,6 +131,20 @@ static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
     return behind ? FC_KEY_REASON_FEED_BEHIND : FC_KEY_REASON_NONE;
 }
 
+/* Whether the feed has no sequence number left. If the key must be replaced (`needs_recovery`),
+ * that takes another incarnation too. */
+static bool is_exhausted(struct fc_replica *replica, const struct fc_participant *owner,
+                         bool needs_recovery)
+{
+    const struct fc_certificate *certificate = &owner->certificate->certificate;
+    fc_version stored = 0;
+    struct fc_hash hash;
+    if (needs_recovery && certificate->incarnation == UINT16_MAX)
+        return true;
+    return fc_replica_highest_head(replica, &owner->id, &stored, &hash) == FC_OK &&
+           stored == fc_version_make(certificate->incarnation, FC_SEQ_MAX);
+}
+
 /* Returns the first reason why the key cannot sign. A key without an owner is not reported, and
  * neither is an old key whose replacement is in this home. */
 static enum fc_key_reason diagnose(const struct fc_home *home, struct fc_replica *replica,
@@ -189,8 +215,10 @@ static enum fc_err visit_missing(const struct fc_home *home, const struct fc_led
         struct fc_participant owner;
         if (is_gone(home, keys, count, &traces[i]) &&
             fc_feed_owners_find(ledger, &traces[i].key, 0, &owner) == FC_OK)
-            visit(ctx, &(struct fc_key_problem){FC_KEY_REASON_MISSING, traces[i].name, owner.id,
-                                                owner.certificate->certificate.name});
+            visit(ctx, &(struct fc_key_problem){.reason = FC_KEY_REASON_MISSING,
+                                                .key_name = traces[i].name,
+                                                .participant = owner.id,
+                                                .name = owner.certificate->certificate.name});
     }
     free(traces);
     return err;
@@ -219,8 +247,16 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
         struct fc_key_problem problem = {.reason = diagnose(home, replica, &keys[i]),
                                          .key_name = names[i],
                                          .participant = keys[i].owner.id};
-        if (keys[i].owner.certificate)
-            problem.name = keys[i].owner.certificate->certificate.name;
+        const struct fc_held *certificate = keys[i].owner.certificate;
+        const bool needs_recovery = problem.reason != FC_KEY_REASON_NONE &&
+                                    problem.reason != FC_KEY_REASON_SEALED &&
+                                    problem.reason != FC_KEY_REASON_FEED_BEHIND;
+        if (certificate)
+            problem.name = certificate->certificate.name;
+        if (keys[i].current && is_exhausted(replica, &keys[i].owner, needs_recovery)) {
+            problem.reason = FC_KEY_REASON_EXHAUSTED;
+            problem.certificate = certificate->record.hash;
+        }
         if (problem.reason != FC_KEY_REASON_NONE)
             visit(ctx, &problem);
     }

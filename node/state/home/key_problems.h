@@ -18,9 +18,10 @@ enum fc_key_reason {
     FC_KEY_REASON_SEALED,         /* the key needs a passphrase */
     FC_KEY_REASON_IMPOSED,        /* the governors gave the feed to another key (foreign_heads.h) */
     FC_KEY_REASON_MISSING,        /* the key has signed here, but its file is gone */
+    FC_KEY_REASON_EXHAUSTED,      /* a certificate has used up the feed's numbers */
 };
 
-enum { FC_KEY_REASON_COUNT = FC_KEY_REASON_MISSING + 1 };
+enum { FC_KEY_REASON_COUNT = FC_KEY_REASON_EXHAUSTED + 1 };
 
 /* The name in JSON and metrics, such as "no_counter". */
 const char *fc_key_reason_name(enum fc_key_reason reason);
@@ -28,11 +29,17 @@ const char *fc_key_reason_name(enum fc_key_reason reason);
 /* The cause and the remedy, for people. */
 const char *fc_key_reason_text(enum fc_key_reason reason);
 
+/* The same, with the certificate's hash if the reason concerns one. Returns `out`. */
+enum { FC_KEY_PROBLEM_TEXT_BYTES = 320 };
+const char *fc_key_problem_text(enum fc_key_reason reason, const struct fc_hash *certificate,
+                                char out[FC_KEY_PROBLEM_TEXT_BYTES]);
+
 struct fc_key_problem {
     enum fc_key_reason reason;
     const char *key_name;       /* NAME in keys/feed-NAME.key */
     struct fc_hash participant; /* zero, with an empty name, if the key file is unreadable */
     struct fc_span name;        /* the participant's name */
+    struct fc_hash certificate; /* the one in force; set only for FC_KEY_REASON_EXHAUSTED */
 };
 
 /* Calls `visit` for each key that cannot sign, in order of name, and then for keys whose files are

@@ -137,3 +137,11 @@ bool fc_ledger_is_far_ahead(const struct fc_ledger *ledger, const struct fc_held
     return fc_rule_read(decision->takedown.reason, &rule) &&
            rule.serial > highest_serial(roll, party, &decision->takedown.key, 0) + margin;
 }
+
+bool fc_ledger_record_is_far_ahead(const struct fc_ledger *ledger, const struct fc_record *record)
+{
+    struct fc_held decision = {.record = *record};
+    return fc_record_is_governed(record->type) &&
+           fc_record_read_body(record, &decision.governed) == FC_OK &&
+           fc_ledger_is_far_ahead(ledger, &decision);
+}

@@ -48,4 +48,7 @@ uint64_t fc_ledger_next_serial(const struct fc_ledger *ledger, const struct fc_h
  * no honest author chose them. Signing such a record again would use up the sequence. */
 bool fc_ledger_is_far_ahead(const struct fc_ledger *ledger, const struct fc_held *decision);
 
+/* The same for a record that is yet to be signed. False for other types of record. */
+bool fc_ledger_record_is_far_ahead(const struct fc_ledger *ledger, const struct fc_record *record);
+
 #endif
