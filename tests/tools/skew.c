@@ -25,3 +25,12 @@ int clock_gettime(clockid_t clock, struct timespec *now)
         now->tv_sec += skew_s();
     return rc;
 }
+
+time_t time(time_t *out)
+{
+    struct timespec now = {0};
+    (void)clock_gettime(CLOCK_REALTIME, &now);
+    if (out)
+        *out = now.tv_sec;
+    return now.tv_sec;
+}

@@ -18,7 +18,7 @@
 #include "store/util/os/file.h"
 
 struct input {
-    const char *file, *federation, *content, *records;
+    const char *file, *federation, *content, *records, *active;
     const char *witnesses[FC_RECEIPTS_MAX];
     uint32_t witness_count;
     bool current;
@@ -35,6 +35,9 @@ static const struct fc_option options[] = {
      "Demand a receipt from this member: its id, or with --records or --current also its name (may "
      "be repeated)",
      FC_TEXTS(witnesses, witness_count)},
+    {"active", 0, "KEY",
+     "Fail unless the proof shows that this entry is present, active and not taken down",
+     FC_TEXT(active)},
     {"content", 'c', "FILE", "Write the proven document to this file", FC_TEXT(content)},
     FC_ARGUMENT(file, "missing argument: the proof file"),
     {0}};
@@ -244,6 +247,10 @@ static enum fc_exit check_validity_and_witnesses(struct fc_cli *cli, const struc
         return refuse(cli, input,
                       "this node received a different head with the same version, so the key "
                       "signed two histories. Tell the governors, and keep the file");
+    const char *inactive =
+        input->active ? fc_proof_report_why_inactive(report, input->active) : NULL;
+    if (inactive)
+        return refuse(cli, input, inactive);
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < input->witness_count && status == FC_EXIT_OK; i++)
         status = demand_receipt(cli, input, input->witnesses[i], report);
@@ -312,7 +319,8 @@ const struct fc_command fc_command_check_proof = {
     .help = "Needs no node: the file contains the governors' signatures, the participant's "
             "signature and the path to the entry. That alone does not show that the entry was "
             "published, or that the keys are still valid. For a tender or a dispute, add --witness "
-            "and --records. The exit status is 5 if the proof is invalid, or fails one of these.",
+            "and --records. The exit status is 5 if the proof is invalid, or fails one of these. "
+            "A proof of absence, or of a withdrawn entry, is valid too: in a script, add --active.",
     .example = "fedcat check-proof compute-1.proof --federation bootstrap.json",
     .options = options,
     .check = check,

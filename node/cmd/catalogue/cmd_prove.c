@@ -6,6 +6,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/output_files.h"
 #include "node/control/proofs/receipt_client.h"
+#include "node/control/render/show.h"
 #include "node/ingest/crawl/credential.h"
 #include "node/state/config/config.h"
 #include "node/state/config/outbound.h"
@@ -233,6 +234,15 @@ static enum fc_exit save(struct fc_cli *cli, struct fc_client *client, const cha
     return FC_EXIT_OK;
 }
 
+/* The mark is not in the proof, and whoever checks it with the records will see it. */
+static void warn_if_imposed(struct fc_cli *cli, struct fc_client *client, const struct fc_hash *id)
+{
+    struct fc_message_participant member;
+    if (fc_client_participant(client, id, &member) == FC_OK &&
+        member.imposed.what != FC_IMPOSED_NOTHING)
+        fc_cli_warn(cli, "warning: the participant is marked: " FC_IMPOSED_TEXT);
+}
+
 static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *from)
 {
     const struct input *input = from;
@@ -251,6 +261,7 @@ static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *fr
     if (status == FC_EXIT_OK || status == FC_EXIT_PARTLY) {
         enum fc_exit saved = save(cli, client, input->out, fc_buf_span(&proof));
         status = saved == FC_EXIT_OK ? status : saved;
+        warn_if_imposed(cli, client, &id);
     }
     fc_buf_finish(&proof);
     return status;

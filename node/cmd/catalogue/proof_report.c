@@ -7,6 +7,7 @@
 #include "node/os/terminal.h"
 #include "store/core/ledger/imposed.h"
 #include "store/core/ledger/rules.h"
+#include "store/core/record/restricted.h"
 #include "store/util/date.h"
 
 enum { SENTENCES_MAX = 9 };
@@ -106,6 +107,24 @@ static struct findings collect_findings(const struct fc_proof_report *report)
     if (!findings.takedown)
         findings.takedown = fc_ledger_block(ledger, &proof->participant, proof->key, &key_hash);
     return findings;
+}
+
+const char *fc_proof_report_why_inactive(const struct fc_proof_report *report, const char *key)
+{
+    const struct fc_proof *proof = report->proof;
+    if (!fc_span_eq(proof->key, fc_span_str(key)))
+        return "it is about another key than --active names";
+    if (!proof->present)
+        return "the entry is absent from this version of the feed";
+    if (proof->entry.status != FC_STATUS_ACTIVE)
+        return "the entry is not active in this version of the feed";
+    if (fc_restricted_kind(proof->key) == FC_RESTRICTED_OFFER)
+        return "the entry is encrypted, so the proof does not show whether its offer is active";
+    if (collect_findings(report).takedown)
+        return "the governors have taken this entry down";
+    if (!report->ledger && !proof->has_content)
+        return "it lacks the document, as it would after a takedown; add --records or --current";
+    return NULL;
 }
 
 /* Counts the proof's valid receipts. A receipt is a witness's signed statement that its node held

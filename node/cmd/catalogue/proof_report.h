@@ -24,6 +24,9 @@ struct fc_proof_report {
 const char *fc_proof_report_refusal(enum fc_proof_validity validity);
 const char *fc_proof_report_receipt_problem(enum fc_receipt_validity validity);
 
+/* Why the proof does not show that the entry `key` is active, in the same form; NULL if it does. */
+const char *fc_proof_report_why_inactive(const struct fc_proof_report *report, const char *key);
+
 /* Prints the report on a proof that passed, as text or JSON. */
 enum fc_exit fc_proof_report_print(struct fc_cli *cli, const struct fc_proof_report *report);
 

@@ -3,9 +3,10 @@ import { get } from "./api.js";
 import { h, icon, replace, save } from "./dom.js";
 import { read, documentView } from "./document_view.js";
 import { t } from "./i18n.js";
+import { toHex } from "./proof/bytes.js";
 import { PROOF_BYTES_MAX } from "./proof/check.js";
 import { runCheck, trustField } from "./proof_panel.js";
-import { notice } from "./states.js";
+import { imposedMark, notice } from "./states.js";
 
 export async function open({ place, signal }) {
   const status = await get("/v1/status", { signal }).catch(() => undefined);
@@ -15,7 +16,12 @@ export async function open({ place, signal }) {
     replace(content);
     if (!proof) return;
     const shown = await runCheck(outcome, proof, trust.input.value);
-    if (!shown?.content) return;
+    if (!shown) return;
+    /* The proof cannot say who chose its key, but this node's records can. */
+    const isOurs = trust.input.value.trim().toLowerCase() === status?.federation;
+    const member = isOurs && await get(`/v1/participants/${toHex(shown.participant)}`, { signal }).catch(() => undefined);
+    if (member?.imposed_keys) outcome.prepend(imposedMark(member).notice);
+    if (!shown.content) return;
     replace(content, h("section", { class: "card stack", "aria-labelledby": "shown" }, h("div", { class: "row" }, h("h2", { id: "shown" }, t("check.content")),
       h("button", { class: "button end", type: "button", on: { click: () => save(shown.content, "document", "application/octet-stream") } }, icon("down"), t("document.download"))), documentView(read(shown.content, shown.leaf.mediaType))));
   };

@@ -50,6 +50,8 @@ for node in hub shop victim; do
 done
 fc shop participants >out
 said "$victim.*keys set by the governors"
+fc shop prove $secret -p "$victim" -o marked.proof >out 2>&1
+said "is marked: keys set by the governors"
 fc shop log >out
 said "keys set by the governors"
 eventually 60 grep -q "governors" victim.log

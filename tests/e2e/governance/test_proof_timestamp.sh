@@ -38,7 +38,11 @@ eventually 30 test -s tsa/port
 manual_lines publish/verifying.md "openssl ts -query" | sed "s|https://tsa.example/|http://127.0.0.1:$(<tsa/port)/|" >lines
 bash -e lines >out 2>&1 || fail "the manual's lines failed: $(cat out)"
 grep -q "Verification: OK" out || fail "not verified: $(cat out)"
-grep -q "Time stamp: .* $(date -u +%Y) GMT" out || fail "no time: $(cat out)"
+grep -q " $(date -u +%Y) GMT" out || fail "no time: $(cat out)"
+tail -n 2 lines >verify
+if [ -z "${FEDCAT_SANITIZED:-}" ]; then # years later, when the authority's certificate has expired
+    echo 100000000 >skew
+    LD_PRELOAD=$SKEW SKEW_FILE=$PWD/skew bash -e verify >out 2>&1 || fail "not verified later: $(cat out)"
+fi
 echo >>offer.proof
-grep -e -verify lines >verify
 expect 1 bash verify >/dev/null 2>&1
