@@ -242,17 +242,20 @@ static void show_federation(const struct fc_bootfile *boot, const char *source)
     free(charter);
 }
 
-/* Whether the user supplied the id, in a file or an endpoint, or has joined with it before. */
+static bool has_address_of(const struct fc_join_request *join, enum fc_join_kind kind)
+{
+    for (size_t i = 0; i < join->count; i++)
+        if (join->addresses[i].status == FC_EXIT_OK && join->addresses[i].kind == kind)
+            return true;
+    return false;
+}
+
+/* Whether the user typed the id, as part of an endpoint, or has joined with it before. */
 static bool is_federation_id_trusted(const struct fc_join_request *join)
 {
     struct fc_hash joined;
-    for (size_t i = 0; i < join->count; i++) {
-        const struct fc_join_address *address = &join->addresses[i];
-        if (address->status == FC_EXIT_OK &&
-            (address->kind == FC_JOIN_FILE || address->kind == FC_JOIN_ENDPOINT))
-            return true;
-    }
-    return home_federation(join->cli, &joined) && fc_hash_eq(&joined, &join->boot.federation);
+    return has_address_of(join, FC_JOIN_ENDPOINT) ||
+           (home_federation(join->cli, &joined) && fc_hash_eq(&joined, &join->boot.federation));
 }
 
 enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *ask)
@@ -271,7 +274,13 @@ enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *
                        : is_federation_id_trusted(join))
         return FC_EXIT_OK;
 
-    show_federation(&join->boot, join->source);
+    /* A file may have come by any route, but a script that names one has chosen it. */
+    const bool is_scripted =
+        !join->expected && !ask->terminal && has_address_of(join, FC_JOIN_FILE);
+    if (!is_scripted || !cli->quiet)
+        show_federation(&join->boot, join->source);
+    if (is_scripted)
+        return FC_EXIT_OK;
     if (join->expected) {
         fc_cli_warn(cli, "refused: this federation does not match --federation");
         return FC_EXIT_REFUSED;

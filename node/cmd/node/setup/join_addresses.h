@@ -47,8 +47,8 @@ struct fc_join_request {
 enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char *const *texts,
                           size_t count, const char *expected, const char *charter);
 
-/* Checks the federation's id against --federation, or has the user confirm one that only came over
- * the network. */
+/* Checks the federation's id against --federation, or shows it and has the user confirm it.
+ * Without a terminal, an id from a file is accepted, and one from the network is not. */
 enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *ask);
 
 /* Binds the home to the federation. It asks each URL for peers, merges the peers of all addresses,
