@@ -2,6 +2,7 @@
 #ifndef FC_NODE_CONTROL_RPC_WITHHELD_H
 #define FC_NODE_CONTROL_RPC_WITHHELD_H
 
+#include "store/core/record/rule.h"
 #include "store/core/replica/replica.h"
 
 struct fc_withheld {
@@ -13,10 +14,16 @@ struct fc_withheld {
 void fc_withheld_read(struct fc_replica *replica, const struct fc_hash *participant,
                       const struct fc_entry *entry, struct fc_withheld *out);
 
+/* FC_RULE_BLOCK: the key is blocked. FC_RULE_LIFT: it was, and its entry has had no document since.
+ * Otherwise 0. */
+enum fc_rule_kind fc_withheld_block_of(struct fc_replica *replica,
+                                       const struct fc_hash *participant,
+                                       const struct fc_hash *key_hash);
+
 enum { FC_WITHHELD_BYTES = FC_TEXT_BYTES_MAX + 64 };
 /* The same as a sentence for those who ask for the content: "Taken down by the federation's
- * governors: ..." or "... by this node: ..."; returns `out`. `record`, if not NULL, gets the
- * takedown's hash; zero: there is no record. */
+ * governors: ..." or "... by this node: ...", or that the block was lifted; returns `out`.
+ * `record`, if not NULL, gets the takedown's hash; zero: there is no record. */
 char *fc_withheld_text(struct fc_replica *replica, const struct fc_hash *participant,
                        const struct fc_entry *entry, char out[FC_WITHHELD_BYTES],
                        struct fc_hash *record);

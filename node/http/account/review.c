@@ -210,6 +210,8 @@ static bool reply_if_failed(struct fc_http_call *call, const struct job *job)
     else if (status == FC_EXIT_MISSING && stderr_contains(job, "no pending record has that hash"))
         fc_http_fail(call, 409, "CHANGED",
                      "No pending record has this hash any more; nothing was signed.");
+    else if (status == FC_EXIT_BUSY)
+        fc_http_fail(call, 503, "BUSY", "%.*s", (int)message.len, (const char *)message.data);
     else if (status != FC_EXIT_OK)
         fc_http_fail(call, refused ? 409 : 500, refused ? "REFUSED" : "REVIEW", "%.*s",
                      (int)message.len, (const char *)message.data);
@@ -315,7 +317,11 @@ static void try_rules(void *arg)
 static void reply_with_trial(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
-    if (!reply_if_failed(call, job))
+    if (job->err == FC_OK && job->run.status == FC_EXIT_BUSY)
+        fc_http_fail(call, 409, "REFUSED",
+                     "This node has no rule set with this hash. If it was just proposed, try again "
+                     "later.");
+    else if (!reply_if_failed(call, job))
         fc_http_reply(call, 200, "application/json", &job->run.output);
 }
 

@@ -318,7 +318,7 @@ enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_
 {
     struct fc_plan_entry *entry = &plan->entries[plan->fetched_count++];
     struct fc_buf content = {0};
-    entry->ruling = fc_api_block_of(feed->replica, &feed->participant, &entry->key_hash);
+    entry->ruling = fc_withheld_block_of(feed->replica, &feed->participant, &entry->key_hash);
     enum fc_err err = read_document(plan, feed, entry, &content);
     /* The last round assumed that there was nothing under this key. If that was wrong, the sheet
      * must be read again. */

@@ -4,13 +4,14 @@
 #include "node/control/render/attestations.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/control/rpc/withheld.h"
 #include "node/http/rows/sources.h"
 #include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/v1.h"
-#include "store/derived/offers/identities.h"
 #include "store/core/ledger/pins.h"
 #include "store/core/ledger/preview.h"
+#include "store/derived/offers/identities.h"
 #include "store/derived/strays/strays.h"
 #include "store/search/read/entry_counts.h"
 
@@ -19,25 +20,6 @@ static struct fc_search_counts *counts_of(struct fc_replica *replica)
 {
     struct fc_search_counts *counts;
     return fc_search_counts_create(replica, &counts) == FC_OK ? counts : NULL;
-}
-
-enum fc_rule_kind fc_api_block_of(struct fc_replica *replica, const struct fc_hash *participant,
-                                  const struct fc_hash *key_hash)
-{
-    const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    struct fc_rule rule = fc_ledger_ruling(ledger, participant, key_hash).rule;
-    struct fc_buf hold = {0};
-    struct fc_entry entry;
-    if (rule.kind != FC_RULE_LIFT)
-        return rule.kind == FC_RULE_BLOCK ? FC_RULE_BLOCK : 0;
-    const enum fc_err err = fc_replica_entry(replica, participant, key_hash, &hold, &entry);
-    fc_buf_finish(&hold);
-    if (err != FC_OK || entry.state != FC_CONTENT_REFUSED)
-        return err == FC_OK && entry.state == FC_CONTENT_MISSING ? FC_RULE_LIFT : 0;
-    /* A lift does not end a takedown that is independent of the block. */
-    const struct fc_held *by = fc_ledger_takedown(ledger, participant, key_hash, &entry.commitment);
-    const struct fc_span why = by ? by->takedown.reason : fc_span_str("");
-    return fc_rule_read(why, &rule) || fc_span_contains(why, FC_UNDER_BLOCK_START) ? FC_RULE_LIFT : 0;
 }
 
 struct blocks {
@@ -49,7 +31,8 @@ static enum fc_err block_json(void *ctx, const struct fc_ruling *ruling)
 {
     const struct blocks *blocks = ctx;
     const struct fc_takedown *of = &ruling->held->takedown;
-    const enum fc_rule_kind kind = fc_api_block_of(blocks->replica, &of->participant, &of->key);
+    const enum fc_rule_kind kind =
+        fc_withheld_block_of(blocks->replica, &of->participant, &of->key);
     const char *word = kind == FC_RULE_LIFT ? "lifted" : "blocked";
     if (kind)
         fc_json_text(blocks->json, fc_hex_of(&of->key), word);

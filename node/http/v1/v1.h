@@ -64,9 +64,4 @@ void fc_api_refuse(struct fc_http_call *call, enum fc_err code, struct fc_span t
 void fc_api_reply_json(struct fc_http_call *call, struct fc_json *json, enum fc_err err,
                        const char *what);
 
-/* FC_RULE_BLOCK: the key is blocked. FC_RULE_LIFT: it was, and its entry has had no document since.
- * Otherwise 0. */
-enum fc_rule_kind fc_api_block_of(struct fc_replica *replica, const struct fc_hash *participant,
-                                  const struct fc_hash *key_hash);
-
 #endif

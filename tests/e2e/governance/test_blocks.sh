@@ -82,6 +82,7 @@ put c "third text"
 eventually 60 shows hub $o/c "third text"
 governed takedown "$provider" $o/c
 governed takedown "$provider" $o/c --lift
+refused 4 "have lifted their block, but the document was not kept" fc hub get $o/c
 refused 5 "not in force" fc hub submit "$SCRATCH/late.fcr" --quiet
 # shellcheck disable=SC2016 # expanded at each try
 eventually 60 eval 'fc shop status | grep "^unblocked .*$o/c"'

@@ -68,6 +68,8 @@ expect 2 fedcat review --yes >out 2>&1
 said "add --key alice"
 governor=(-H "Authorization: Bearer $(fedcat token new governor --role governor 2>/dev/null)")
 curl -sf "${governor[@]}" "$(page hub)/v1/account/review" | jq -se '.[0].keys == []' >/dev/null
+curl -s "${governor[@]}" "$(page hub)/v1/account/review/rules/$(printf 'a%.0s' {1..64})" >out
+said '"status":409.*no rule set with this hash'
 curl -s "${governor[@]}" --data-binary passphrase \
     "$(page hub)/v1/account/review/$(fedcat review --json | jq -r '.items[0].record.hash')/sign?key=alice" >out
 said "which the node never does"
