@@ -4,6 +4,7 @@
 
 #include "sim/cli/cli.h"
 #include "sim/report/report.h"
+#include "sim/results/repeats.h"
 #include "sim/results/summary_csv.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
@@ -41,6 +42,7 @@ static const struct fc_option table[] = {
 struct csv_input {
     struct fc_buf lines;
     struct fc_summary_columns columns;
+    struct fc_repeats repeats;
 };
 
 static bool collect_row(void *ctx, const struct fc_run_row *row)
@@ -49,7 +51,11 @@ static bool collect_row(void *ctx, const struct fc_run_row *row)
     struct fc_summary summary;
     const struct fc_json_value *vary = fc_json_get(row->sweep, "vary");
     enum fc_err err = fc_summary_parse(row->text, &summary);
-    if (err != FC_OK)
+    if (err == FC_OK)
+        err = fc_repeats_add(&input->repeats, &summary);
+    if (err == FC_E_KNOWN)
+        return true;
+    if (err != FC_OK && err != FC_E_CONTESTED) /* the column `trace` tells those runs apart */
         return fc_fail_file(row->path, err);
     for (size_t i = 0; i < fc_json_count(vary); i++) {
         const char *set = fc_json_as_text(fc_json_at(vary, i));
@@ -72,6 +78,8 @@ static bool write_csv(const struct input *input)
     bool ok = true;
     for (int i = 0; ok && i < input->count; i++)
         ok = fc_rows_read(input->paths[i], false, collect_row, &read);
+    fc_repeats_warn(&read.repeats, stderr);
+    fc_repeats_finish(&read.repeats);
     fc_summary_write_csv_header(&read.columns, &csv);
     for (struct fc_span lines = fc_buf_span(&read.lines); ok && lines.len > 0;) {
         struct fc_summary summary;

@@ -243,6 +243,9 @@ void fc_fault_edge_change(struct fc_run *run, struct fc_active_fault *fault, enu
                                           .latency_us = (uint32_t)fault->spec.latency_us,
                                           .jitter_us = (uint32_t)fault->spec.jitter_us,
                                           .loss_ppm = fault->spec.loss_ppm};
+    fc_warn(&run->warnings, "no-effect",
+            phase == FC_PHASE_BEGIN && change.latency_us + change.jitter_us + change.loss_ppm == 0,
+            "an edge-change sets no latency, jitter or loss, so it changes nothing");
     if (phase == FC_PHASE_BEGIN)
         fc_underlay_begin_change(run->underlay, &change);
     else

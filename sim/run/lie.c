@@ -113,17 +113,6 @@ bool fc_lies_now(const struct fc_run *run, uint32_t node)
 
 /* -- what is said ----------------------------------------------------------------------------- */
 
-void fc_lie_replace(struct fc_buf *bytes, const struct fc_wire *message)
-{
-    struct fc_buf lied = {0};
-    if (fc_wire_encode(message, &lied) == FC_OK) {
-        fc_buf_finish(bytes);
-        *bytes = lied;
-    } else {
-        fc_buf_finish(&lied);
-    }
-}
-
 /* What would bring it up to date does not reach it. */
 static bool stay_behind(const struct fc_buf *bytes)
 {

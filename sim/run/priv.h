@@ -267,7 +267,16 @@ void fc_lie_published(struct fc_run *run, uint32_t node, uint32_t feed);
 void fc_lie_finish(struct fc_run *run);
 bool fc_lies_now(const struct fc_run *run, uint32_t node);
 /* Replaces the bytes by the encoded message, which may point into them. */
-void fc_lie_replace(struct fc_buf *bytes, const struct fc_wire *message);
+static inline void fc_lie_replace(struct fc_buf *bytes, const struct fc_wire *message)
+{
+    struct fc_buf lied = {0};
+    if (fc_wire_encode(message, &lied) == FC_OK) {
+        fc_buf_finish(bytes);
+        *bytes = lied;
+    } else {
+        fc_buf_finish(&lied);
+    }
+}
 /* Corrupts one message in twenty. */
 void fc_lie_garble(struct fc_run *run, uint8_t *bytes, size_t len);
 

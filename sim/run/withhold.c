@@ -57,11 +57,24 @@ static enum fc_err flag_feeds(struct fc_run *run, const struct fc_pick *pick, bo
     return FC_OK;
 }
 
+static bool hides_a_publisher(const struct fc_run *run, const bool *hidden)
+{
+    for (uint32_t i = 0; i < run->scenario->workload_count; i++) {
+        const struct fc_publishers *publishers = &run->publishers[i];
+        for (uint32_t j = 0; j < publishers->count; j++)
+            if (hidden[publishers->feeds ? publishers->feeds[j] : j])
+                return true;
+    }
+    return false;
+}
+
 static enum fc_err choose_feeds(struct fc_run *run, const struct fc_pick *pick,
                                 struct fc_withholding *state, struct fc_topology_fault *why)
 {
     state->hidden = calloc(run->total, sizeof *state->hidden);
     enum fc_err err = state->hidden ? flag_feeds(run, pick, state->hidden, why) : FC_E_NOMEM;
+    fc_warn(&run->warnings, "idle-aim", err == FC_OK && !hides_a_publisher(run, state->hidden),
+            "a dishonest group withholds only feeds that no workload publishes");
     for (uint32_t feed = 0; err == FC_OK && run->fleet.world && feed < run->total; feed++) {
         if (!state->hidden[feed])
             continue;

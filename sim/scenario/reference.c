@@ -119,6 +119,11 @@ static const char *fault_word(uint32_t index)
     return fc_fault_words[index];
 }
 
+static const char *dishonesty_word(uint32_t index)
+{
+    return fc_dishonesty_words[index];
+}
+
 static const char *kind_word(uint32_t index)
 {
     return fc_topology_kind_name((enum fc_topology_kind)index);
@@ -159,7 +164,9 @@ static void put_fields(bool markdown, const struct fc_section *section, struct f
         put_value(field, &value);
         put_preset(section, field, &preset);
         fc_buf_text(&help, field->help);
-        if (field->of) /* of faults alone */
+        if (field->of && section == &fc_sections[FC_SECTION_DISHONEST])
+            put_bits(field->of, dishonesty_word, FC_DISHONEST_KINDS, &help);
+        else if (field->of)
             put_bits(field->of, fault_word, FC_FAULT_KINDS, &help);
         put_row(markdown, field->name, fc_buf_span(&value), fc_buf_span(&preset),
                 fc_buf_span(&help), out);

@@ -1,31 +1,8 @@
-/* Edges whose latency, jitter or loss changes for a time. The effect on a route is computed once,
- * when the route enters the cache. */
-#include <assert.h>
-
+/* What changed edges do to a route. It is computed once, when the route enters the cache. */
 #include "sim/underlay/internal.h"
-#include "store/util/list.h"
 #include "store/util/sorted.h"
 
 enum { ALL_PPM = 1000000 };
-
-void fc_underlay_begin_change(struct fc_underlay *underlay, const struct fc_edge_change *change)
-{
-    const bool has_space =
-        fc_list_room(underlay->changes, underlay->change_count, underlay->change_cap);
-    assert(has_space);
-    fc_underlay_clear_pairs(underlay);
-    underlay->changes[underlay->change_count++] = *change;
-}
-
-void fc_underlay_end_change(struct fc_underlay *underlay, const struct fc_edge_change *change)
-{
-    uint32_t kept = 0;
-    fc_underlay_clear_pairs(underlay);
-    for (uint32_t i = 0; i < underlay->change_count; i++)
-        if (underlay->changes[i].edges != change->edges)
-            underlay->changes[kept++] = underlay->changes[i];
-    underlay->change_count = kept;
-}
 
 static bool affects(const struct fc_edge_change *change, uint32_t edge)
 {
@@ -59,26 +36,4 @@ void fc_underlay_apply_changes(const struct fc_underlay *underlay, const struct 
     pair->latency_us = capped(latency_us);
     pair->jitter_us = capped(jitter_us);
     pair->loss_ppm = (uint32_t)(ALL_PPM - arriving_ppm);
-}
-
-/* Returns NULL if no changed edge can lie between the nodes. */
-static const struct fc_site_pair *find_pair(struct fc_underlay *underlay, uint32_t a, uint32_t b)
-{
-    const uint32_t *site_of = underlay->config.site_of;
-    if (underlay->change_count == 0 || site_of[a] == site_of[b] ||
-        !fc_underlay_connected(underlay, a, b))
-        return NULL;
-    return fc_underlay_pair(underlay, site_of[a], site_of[b]);
-}
-
-uint32_t fc_underlay_jitter_us(struct fc_underlay *underlay, uint32_t a, uint32_t b)
-{
-    const struct fc_site_pair *pair = find_pair(underlay, a, b);
-    return pair ? pair->jitter_us : 0;
-}
-
-uint32_t fc_underlay_loss_ppm(struct fc_underlay *underlay, uint32_t a, uint32_t b)
-{
-    const struct fc_site_pair *pair = find_pair(underlay, a, b);
-    return pair ? pair->loss_ppm : 0;
 }

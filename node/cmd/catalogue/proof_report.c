@@ -121,9 +121,9 @@ const char *fc_proof_report_why_inactive(const struct fc_proof_report *report, c
     if (fc_restricted_kind(proof->key) == FC_RESTRICTED_OFFER)
         return "the entry is encrypted, so the proof does not show whether its offer is active";
     if (collect_findings(report).takedown)
-        return "the governors have taken this entry down";
-    if (!report->ledger && !proof->has_content)
-        return "it lacks the document, as it would after a takedown; add --records or --current";
+        return "the governors have taken this version of the entry down";
+    if (!proof->has_content) /* the records may be older than the takedown */
+        return "it lacks the document, as it would after a takedown";
     return NULL;
 }
 

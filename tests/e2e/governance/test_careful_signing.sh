@@ -62,6 +62,7 @@ o=https://offers.example
 for name in kept taken; do offer proven $name; done
 fc shop publish proven --quiet >/dev/null
 eventually 60 fc hub get $o/taken
+save_records
 for name in kept taken absent; do fc hub prove $o/$name -p "$shop" -o $name.proof --quiet; done
 fc hub takedown "$shop" $o/taken --reason test "${first_governors[@]}" -o t.fcr --submit >/dev/null 2>&1
 fc hub prove $o/taken -o emptied.proof --quiet
@@ -69,8 +70,8 @@ fc hub check-proof kept.proof --active $o/kept >/dev/null
 for name in taken absent emptied; do fc hub check-proof $name.proof --current >/dev/null; done
 refused 5 "another key" fc hub check-proof kept.proof --active $o/taken
 refused 5 "is absent" fc hub check-proof absent.proof --active $o/absent
-refused 5 "taken this entry down" fc hub check-proof taken.proof --active $o/taken --current
-refused 5 "lacks the document" fc hub check-proof emptied.proof --active $o/taken
+refused 5 "taken this version of the entry down" fc hub check-proof taken.proof --active $o/taken --current
+refused 5 "lacks the document" fc hub check-proof emptied.proof --active $o/taken --records held.fcr
 refused 0 "was not written" fc hub check-proof absent.proof --content nothing.json
 
 # -- text in a removed member's descriptors
