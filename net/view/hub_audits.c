@@ -52,6 +52,7 @@ bool fc_hub_audits_pick(struct fc_view *view, struct fc_key *out)
     const uint64_t hubs = fc_view_count_reachable(host);
     if (audits->at_us == 0) { /* nodes that start together must not audit together */
         audits->at_us = view->now_us + 1 + host->random(host->ctx, interval_us(host, hubs));
+        audits->near_at_us = view->now_us + AUDIT_US;
         return false;
     }
     audits->at_us = view->now_us + fc_registry_jitter(view, interval_us(host, hubs));
@@ -63,6 +64,14 @@ bool fc_hub_audits_pick(struct fc_view *view, struct fc_key *out)
 uint64_t fc_hub_audits_deadline_us(const struct fc_view *view)
 {
     return view->dial_only ? view->audits.at_us : NEVER;
+}
+
+bool fc_hub_audits_take_near_try(struct fc_view *view)
+{
+    if (view->now_us < view->audits.near_at_us)
+        return false;
+    view->audits.near_at_us = view->now_us + AUDIT_US;
+    return true;
 }
 
 struct fc_registry_place *fc_hub_audits_surplus(struct fc_view *view)

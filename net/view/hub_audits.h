@@ -19,13 +19,18 @@ struct fc_registry_place;
 struct fc_hub_audits { /* all zero at first */
     /* Keys the order. It is not the ranking's secret, because hubs can observe the order. */
     uint64_t secret;
-    uint64_t position; /* of the operator that was audited last */
-    uint64_t at_us;    /* when the next audit is due; 0: none is planned */
+    uint64_t position;   /* of the operator that was audited last */
+    uint64_t at_us;      /* when the next audit is due; 0: none is planned */
+    uint64_t near_at_us; /* when an audited hub may next compete for the near link */
 };
 
 /* Picks the hub to audit now. Returns false if no audit is due, or there is no hub for it. */
 bool fc_hub_audits_pick(struct fc_view *view, struct fc_key *out);
 uint64_t fc_hub_audits_deadline_us(const struct fc_view *view);
+
+/* Whether the hub whose audit has just ended may compete for the near link. Colluders can place
+ * hubs near their victim, so they get one such try in AUDIT_US, however often the node audits. */
+bool fc_hub_audits_take_near_try(struct fc_view *view);
 
 /* The oldest link that is due to a finding, if there are too many; or NULL. */
 struct fc_registry_place *fc_hub_audits_surplus(struct fc_view *view);

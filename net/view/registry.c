@@ -612,7 +612,7 @@ static void on_unreachable(struct fc_view *view, const struct fc_key *key, uint6
 static bool is_nearer(struct fc_view *view, const struct fc_registry_place *place)
 {
     if (view->dial_only)
-        return fc_hubs_is_nearer(view, &place->key);
+        return fc_hub_audits_take_near_try(view) && fc_hubs_is_nearer(view, &place->key);
     uint64_t own_us = round_trip_us(view, place);
     bool full = near_count(view) >= near_max(view);
     struct fc_registry_place *other = slowest(view, full, &place->key);

@@ -306,6 +306,26 @@ static void a_near_hub_is_found_and_kept(void **state)
         assert_int_equal(links_to(i, i % 8, (i % 8) + 1), 1);
 }
 
+static uint32_t nodes_with_a_near_hub(void)
+{
+    uint32_t count = 0;
+    for (uint32_t i = scene.hubs; i < scene.nodes; i++)
+        count += links_to(i, i % 8, (i % 8) + 1);
+    return count;
+}
+
+static void only_some_audits_compete_for_the_near_link(void **state)
+{
+    (void)state;
+    begin((struct scene){.nodes = 48, .hubs = 8}, (struct fc_network_config){.latency_us = regions},
+          FC_LIGHT_NONE);
+    const uint32_t at_first = nodes_with_a_near_hub();
+    run(19ULL * SECOND);
+    assert_in_range(nodes_with_a_near_hub(), 0, at_first);
+    run(600ULL * SECOND);
+    assert_true(nodes_with_a_near_hub() > at_first);
+}
+
 static void rename_hub(uint32_t hub, uint32_t count)
 {
     scene.named[0] = hub;
@@ -467,6 +487,7 @@ int main(void)
         TEST(hubs_of_different_operators_are_preferred),
         TEST(hubs_of_one_operator_share_the_load),
         TEST(a_near_hub_is_found_and_kept),
+        TEST(only_some_audits_compete_for_the_near_link),
         TEST(a_country_that_is_cut_off_finds_its_own_hub),
         TEST(local_hubs_gain_no_links_from_an_outage),
         TEST(audits_walk_the_operators_whether_or_not_they_answer),
