@@ -52,7 +52,7 @@ endpoint=$(jq -r '"\(.nodes[0].endpoint)#\(.nodes[0].key)@\(.federation)"' "$SCR
 says "admit Beta" fc beta join "$endpoint" --name Beta --country DE --url https://beta.example \
     2>"$SCRATCH/err"
 ! grep "fedcat join:\|without" "$SCRATCH/err" || fail "a join by endpoint complains"
-printf '%s\n' Gamma DE https://gamma.example none no |
+printf '%s\n' yes Gamma DE https://gamma.example none no |
     says "admit Gamma" python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' \
         "$FEDCAT" join "$SCRATCH/join.json" --home "$SCRATCH/gamma"
 ! grep "fedcat join:" "$SCRATCH/out" || fail "a join by file complains"

@@ -366,6 +366,8 @@ static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
         status = apply ? fc_apply_to(&join, &ask, &input.operator) : fc_join_enter(&join);
     if (status == FC_EXIT_OK && !apply)
         status = report(cli, &join);
+    if (status == FC_EXIT_OK && !ask.terminal && !input.federation && !cli->quiet && !cli->json)
+        fc_join_show_federation(&join); /* nobody was asked to confirm it */
     fc_ask_finish(&ask);
     fc_join_close(&join);
     return status;

@@ -226,13 +226,13 @@ enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char
     return overall_status(join);
 }
 
-/* Prints the federation's id and, if the first charter is at hand, its name. The name is as
- * trustworthy as the id, because the charter hashes to the id. */
-static void show_federation(const struct fc_bootfile *boot, const char *source)
+/* The name is as trustworthy as the id, because the charter hashes to the id. */
+void fc_join_show_federation(const struct fc_join_request *join)
 {
+    const struct fc_bootfile *boot = &join->boot;
     struct fc_record record;
     struct fc_charter *charter = calloc(1, sizeof *charter);
-    fprintf(stderr, "%s belongs to this federation:\n  ", source);
+    fprintf(stderr, "%s belongs to this federation:\n  ", join->source);
     if (charter && fc_record_parse(fc_buf_span(&boot->charter), &record) == FC_OK &&
         fc_charter_parse(&record, charter) == FC_OK) {
         fc_terminal_put(stderr, charter->name, FC_TEXT_BYTES_MAX, false);
@@ -275,12 +275,10 @@ enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *
         return FC_EXIT_OK;
 
     /* A file may have come by any route, but a script that names one has chosen it. */
-    const bool is_scripted =
-        !join->expected && !ask->terminal && has_address_of(join, FC_JOIN_FILE);
-    if (!is_scripted || !cli->quiet)
-        show_federation(&join->boot, join->source);
-    if (is_scripted)
+    if (!join->expected && !ask->terminal && has_address_of(join, FC_JOIN_FILE))
         return FC_EXIT_OK;
+
+    fc_join_show_federation(join);
     if (join->expected) {
         fc_cli_warn(cli, "refused: this federation does not match --federation");
         return FC_EXIT_REFUSED;

@@ -51,6 +51,9 @@ enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char
  * Without a terminal, an id from a file is accepted, and one from the network is not. */
 enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *ask);
 
+/* Prints the federation's id and, if the first charter is at hand, its name, on standard error. */
+void fc_join_show_federation(const struct fc_join_request *join);
+
 /* Binds the home to the federation. It asks each URL for peers, merges the peers of all addresses,
  * and saves them. If the store is new, the charters that the addresses gave are added to it. */
 enum fc_exit fc_join_enter(struct fc_join_request *join);
