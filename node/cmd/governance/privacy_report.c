@@ -74,15 +74,20 @@ static const char *describe_compliance(const struct fc_node *node)
                                                : "may not know the privacy rule";
 }
 
+void fc_privacy_release_print(const struct fc_node *node, FILE *out)
+{
+    fc_terminal_put(out, node->release.len > 0 ? node->release : fc_span_str("unknown"),
+                    RELEASE_COLUMNS, true);
+    (void)fprintf(out, "  %s\n", describe_compliance(node));
+}
+
 void fc_privacy_node_print(const struct fc_ledger *ledger, const struct fc_node *node, FILE *out)
 {
     const struct fc_span name = fc_record_name(ledger, &node->participant);
     (void)fprintf(out, "%.12s  ", fc_hex_of(&node->key));
     fc_terminal_put(out, name.len > 0 ? name : fc_span_str("-"), NAME_COLUMNS, true);
     (void)fputs("  ", out);
-    fc_terminal_put(out, node->release.len > 0 ? node->release : fc_span_str("unknown"),
-                    RELEASE_COLUMNS, true);
-    (void)fprintf(out, "  %s\n", describe_compliance(node));
+    fc_privacy_release_print(node, out);
 }
 
 void fc_privacy_warn_of_nodes(const struct fc_cli *cli, const struct fc_ledger *ledger)

@@ -27,6 +27,8 @@ struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
 
 /* Prints one line: key, operator, release and what the node does about the rule. */
 void fc_privacy_node_print(const struct fc_ledger *ledger, const struct fc_node *node, FILE *out);
+/* The end of that line alone: the release, in a column of 10, and whether it follows the rule. */
+void fc_privacy_release_print(const struct fc_node *node, FILE *out);
 
 /* Lists the nodes that may stay public under the rule, if there are any. */
 void fc_privacy_warn_of_nodes(const struct fc_cli *cli, const struct fc_ledger *ledger);

@@ -1,10 +1,15 @@
 /* `fedcat nodes`: the federation's nodes, and what each has announced about its program. */
+#include <unistd.h>
+
 #include "node/cmd/governance/privacy_report.h"
 #include "node/control/cli/client.h"
 #include "node/control/oversight/claimants.h"
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
 #include "node/governance/ledger_load.h"
+#include "node/os/terminal.h"
+
+enum { NAME_COLUMNS = 28, COUNTRY_COLUMNS = 7 };
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_node *node)
@@ -26,10 +31,73 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
     return fc_cli_fail(cli, err, "cannot write the output");
 }
 
-static void print_text(const struct fc_ledger *ledger, const struct fc_node *node)
+/* `peers` is the node's response to PEERS, or empty if it is not running. */
+static const char *link_state(struct fc_span peers, const struct fc_key *key)
 {
-    fc_privacy_node_print(ledger, node, stdout);
-    fc_claimants_print(ledger, node);
+    struct fc_unpack in;
+    const char *state = "not linked";
+    if (peers.len == 0)
+        return "-";
+    fc_unpack_init(&in, peers);
+    for (uint32_t left = fc_unpack_array(&in, 0, UINT16_MAX); left > 0 && in.err == FC_OK; left--) {
+        struct fc_message_peer peer;
+        fc_message_get_peer(&in, &peer);
+        if (in.err != FC_OK || !fc_key_eq(&peer.info.key, key))
+            continue;
+        if (peer.info.state == FC_PEER_OPEN)
+            return peer.info.in_sync ? "in sync" : "catching up";
+        state = "connecting";
+    }
+    return state;
+}
+
+static void print_row(const struct fc_ledger *ledger, const struct fc_node *node, const char *link)
+{
+    struct fc_participant member;
+    const bool is_known = fc_ledger_participant(ledger, &node->participant, &member) == FC_OK;
+    printf("%.12s  ", fc_hex_of(&node->key));
+    fc_terminal_put(stdout, fc_record_name(ledger, &node->participant), NAME_COLUMNS, true);
+    printf("  ");
+    fc_terminal_put(stdout, is_known ? member.certificate->certificate.country : fc_span_str("-"),
+                    COUNTRY_COLUMNS, true);
+    printf("  %-11s  ", link);
+    fc_privacy_release_print(node, stdout);
+}
+
+/* The table for a terminal. Scripts get lines without headings, countries and links. */
+static void print_table(struct fc_client *client, const struct fc_ledger *ledger)
+{
+    struct fc_message_status status;
+    struct fc_unpack in;
+    struct fc_span peers = {0};
+    const bool has_status = fc_client_status(client, &status) == FC_OK;
+    if (has_status && status.running && fc_client_call(client, FC_VERB_PEERS, NULL, &in) == FC_OK)
+        peers = fc_unpack_any(&in);
+    printf("%-12s  %-*s  %-*s  %-11s  %-10s  %s\n", "NODE", NAME_COLUMNS, "OPERATOR",
+           COUNTRY_COLUMNS, "COUNTRY", "LINK", "RELEASE", "PRIVACY");
+    for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
+        struct fc_node node;
+        fc_ledger_node_at(ledger, i, &node);
+        const bool is_self = has_status && fc_key_eq(&node.key, &status.node_key);
+        print_row(ledger, &node, is_self ? "this node" : link_state(peers, &node.key));
+        fc_claimants_print(ledger, &node);
+    }
+}
+
+static enum fc_exit print_lines(struct fc_cli *cli, const struct fc_ledger *ledger)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; status == FC_EXIT_OK && i < fc_ledger_node_count(ledger); i++) {
+        struct fc_node node;
+        fc_ledger_node_at(ledger, i, &node);
+        if (cli->json) {
+            status = print_json(cli, ledger, &node);
+        } else {
+            fc_privacy_node_print(ledger, &node, stdout);
+            fc_claimants_print(ledger, &node);
+        }
+    }
+    return status;
 }
 
 static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx)
@@ -37,14 +105,10 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx
     struct fc_ledger *ledger = NULL;
     enum fc_exit status = fc_ledger_load_from(cli, client, FC_LEDGER_NODES, &ledger);
     (void)ctx;
-    for (size_t i = 0; status == FC_EXIT_OK && i < fc_ledger_node_count(ledger); i++) {
-        struct fc_node node;
-        fc_ledger_node_at(ledger, i, &node);
-        if (cli->json)
-            status = print_json(cli, ledger, &node);
-        else
-            print_text(ledger, &node);
-    }
+    if (status == FC_EXIT_OK && !cli->json && isatty(STDOUT_FILENO))
+        print_table(client, ledger);
+    else if (status == FC_EXIT_OK)
+        status = print_lines(cli, ledger);
     if (status == FC_EXIT_OK && !cli->json) {
         const bool on = fc_privacy_rule_of_home(&cli->home, ledger).on;
         (void)fflush(stdout);
@@ -61,7 +125,8 @@ const struct fc_command fc_command_nodes = {
     .summary = "List all nodes of the federation (your own: see node)",
     .help = "Shows what each node has announced: its release, and whether it follows the rule that "
             "makes a federation private. The first releases announce nothing, nor does a node that "
-            "cannot sign with its operator's feed key.",
+            "cannot sign with its operator's feed key. On a terminal, it also shows each "
+            "operator's country, and this node's link to each node.",
     .example = "fedcat nodes",
     .work = list,
     .run = fc_client_run_command,
