@@ -186,6 +186,13 @@ static enum fc_err open_transport(struct fc_daemon *d)
     return err;
 }
 
+static void note_delivery(void *board, const struct fc_key *from, const struct fc_arrival *head)
+{
+    if (from)
+        fc_board_post_delivery(board, head->index,
+                               &(struct fc_board_delivery){head->hash, *from, fc_clock_wall_ms()});
+}
+
 static enum fc_err open_core(struct fc_daemon *d)
 {
     struct fc_core_config config = {
@@ -198,6 +205,7 @@ static enum fc_err open_core(struct fc_daemon *d)
         .peers_active_max = d->config->peers_max,
         .dial_only_max = d->config->dial_only_max,
         .links_max = d->links_max,
+        .observer = {.ctx = d->log.board, .accepted = note_delivery},
     };
     config.participant = d->service.operator_id =
         fc_own_operator(&d->cli->home, fc_replica_ledger(d->replica), &d->service.node_key);

@@ -1,4 +1,4 @@
-/* Federation page: its governors, id and number of participants. */
+/* Federation page: its governors, id, number of participants, and nodes. */
 #include <stdio.h>
 
 #include "node/http/html/page_layout.h"
@@ -36,6 +36,30 @@ static void put_facts(struct fc_html_page *page, struct fc_replica *replica)
               page->root, count, fc_hex_of(&federation));
 }
 
+static void put_nodes(struct fc_html_page *page, const struct fc_ledger *ledger)
+{
+    enum { LISTED_MAX = 200 };
+    const size_t count = fc_ledger_node_count(ledger);
+    char number[24];
+    snprintf(number, sizeof number, "%zu", count);
+    fc_markup(&page->main, page->words, "<h2>{node.title} (%s)</h2>\n<ul class=\"lines\">\n",
+              number);
+    for (size_t i = 0; i < count && i < LISTED_MAX; i++) {
+        struct fc_node node;
+        struct fc_participant member;
+        fc_ledger_node_at(ledger, i, &node);
+        if (fc_ledger_participant(ledger, &node.participant, &member) != FC_OK)
+            continue;
+        const struct fc_certificate *certificate = &member.certificate->certificate;
+        fc_markup(&page->main, NULL, "<li><a href=\"%s/participants/%s\">%.*s</a>, %.*s</li>\n",
+                  page->root, fc_hex_of(&member.id), FC_SPAN_ARGS(certificate->name),
+                  FC_SPAN_ARGS(fc_locale_country_name(page->words, certificate->country)));
+    }
+    fc_markup(&page->main, NULL, "</ul>\n");
+    if (count > LISTED_MAX)
+        fc_markup(&page->main, NULL, "<p>…</p>\n");
+}
+
 void fc_page_federation(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
@@ -44,6 +68,8 @@ void fc_page_federation(struct fc_http_call *call)
         return;
     fc_page_begin(call, &page);
     fc_page_put_heading(&page, "/federation", "federation.title", "federation.lead");
+    fc_markup(&page.main, page.words, "<p>{federation.how}</p>\n");
     put_facts(&page, replica);
+    put_nodes(&page, fc_replica_ledger(replica));
     fc_page_reply(&page, 200);
 }

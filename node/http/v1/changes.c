@@ -5,11 +5,13 @@
 #include <string.h>
 
 #include "node/control/oversight/decision_text.h"
+#include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/cursor.h"
 #include "node/http/v1/v1.h"
+#include "node/state/conditions/board.h"
 #include "store/core/replica/news.h"
 #include "store/util/json/base64.h"
 
@@ -35,6 +37,7 @@ struct following {
 
 struct page {
     struct fc_replica *replica;
+    struct fc_board *board;
     struct fc_json *json;
     struct fc_buf *stream; /* each change is an event there; NULL: an item of an open array */
     uint64_t left;
@@ -67,6 +70,23 @@ static enum fc_err take_ops(void *ctx, struct fc_span head_record, struct fc_spa
     return FC_E_AGAIN; /* one is enough */
 }
 
+/* The delay compares two clocks, so it is left out where it cannot be right. */
+static void delivery_json(struct page *page, const struct fc_arrival *arrival, uint64_t signed_ms)
+{
+    struct fc_board_delivery delivery;
+    struct fc_node peer;
+    const struct fc_ledger *ledger = fc_replica_ledger(page->replica);
+    if (!fc_board_delivery(page->board, arrival->index, &arrival->hash, &delivery))
+        return;
+    fc_json_object(page->json, "delivery");
+    fc_json_key(page->json, "node_key", &delivery.peer);
+    if (fc_ledger_node(ledger, &delivery.peer, &peer) == FC_OK)
+        fc_json_span(page->json, "name", fc_record_name(ledger, &peer.participant));
+    if (delivery.time_ms >= signed_ms)
+        fc_json_uint(page->json, "delay_ms", delivery.time_ms - signed_ms);
+    fc_json_end(page->json);
+}
+
 static void head_json(struct page *page, const struct fc_arrival *arrival, struct fc_span held)
 {
     struct fc_record record;
@@ -87,6 +107,7 @@ static void head_json(struct page *page, const struct fc_arrival *arrival, struc
                  fc_ops_init(&ops, fc_buf_span(&bytes)) == FC_OK;
     fc_json_hash(page->json, "participant", &arrival->subject);
     fc_show_head_json(page->json, "feed", &record, &head, known ? &ops : NULL);
+    delivery_json(page, arrival, head.time_ms);
     fc_buf_finish(&bytes);
 }
 
@@ -169,6 +190,7 @@ static enum fc_err add_change(void *ctx, const struct fc_arrival *arrival)
 static enum fc_err add_changes(const struct fc_http_call *call, struct page *page)
 {
     uint64_t after = page->at.index;
+    page->board = fc_http_board(call);
     page->classifier = (struct fc_classifier){.ledger = fc_replica_ledger(page->replica), .privacy = fc_http_privacy_memory(call)};
     enum fc_err err = page->as_signed
                           ? fc_replica_arrivals_every(page->replica, after, add_signed, page)

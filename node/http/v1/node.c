@@ -4,7 +4,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/control/conditions/collect.h"
 #include "node/control/oversight/findings.h"
+#include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/server/server.h"
@@ -13,16 +15,15 @@
 #include "node/http/v1/v1.h"
 #include "node/os/clock.h"
 #include "node/os/metrics.h"
+#include "node/state/access/grant.h"
+#include "node/state/conditions/last_backup.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/key_problems.h"
+#include "node/state/home/restored.h"
 #include "node/state/pending/summary.h"
 #include "node/state/sparql/status.h"
 #include "store/index/postings/observer.h"
 #include "store/search/read/entry_counts.h"
-#include "node/control/conditions/collect.h"
-#include "node/state/conditions/last_backup.h"
-#include "node/state/home/restored.h"
-#include "node/state/access/grant.h"
 
 static const char text_plain[] = "text/plain; charset=utf-8";
 
@@ -60,6 +61,17 @@ static void public_entries_json(struct fc_json *json, struct fc_http_call *call)
     } else {
         fc_json_null(json, "public_entries");
     }
+}
+
+static void federation_json(struct fc_json *json, struct fc_http_call *call,
+                            const struct fc_hash *operator_id)
+{
+    struct fc_replica *replica = fc_http_replica_if_readable(call);
+    if (!replica)
+        return;
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
+    fc_show_span_json(json, "operator_name", fc_record_name(ledger, operator_id));
+    fc_json_uint(json, "federation_nodes", fc_ledger_node_count(ledger));
 }
 
 /* The conditions name files, sources and hosted participants, and show where the node is weak. */
@@ -103,6 +115,7 @@ static void then_status(struct fc_http_call *call, enum fc_err code, struct fc_s
         fc_json_object(json, NULL);
         fc_show_status_members(json, &status);
         public_entries_json(json, call);
+        federation_json(json, call, &status.operator_id);
         conditions_json(json, call, &status);
         fc_json_end(json);
         fc_http_reply_json(call, 200, json);

@@ -21,7 +21,8 @@ struct fc_board {
     size_t count, cap;
     uint64_t last_counts[FC_CONDITION_COUNT];
     struct fc_waiting_feeds waiting;
-    enum fc_err waiting_err; /* why `waiting` is not known */
+    enum fc_err waiting_err;                                       /* why `waiting` is not known */
+    struct fc_board_delivery deliveries[FC_BOARD_DELIVERIES_KEPT]; /* a ring */
 };
 
 struct fc_board *fc_board_create(void)
@@ -176,4 +177,25 @@ enum fc_err fc_board_waiting_feeds(struct fc_board *board, const struct fc_home 
         err = board->waiting_err;
     pthread_mutex_unlock(&board->mutex);
     return err;
+}
+
+void fc_board_post_delivery(struct fc_board *board, uint64_t index,
+                            const struct fc_board_delivery *delivery)
+{
+    if (!board)
+        return;
+    pthread_mutex_lock(&board->mutex);
+    board->deliveries[index % FC_BOARD_DELIVERIES_KEPT] = *delivery;
+    pthread_mutex_unlock(&board->mutex);
+}
+
+bool fc_board_delivery(struct fc_board *board, uint64_t index, const struct fc_hash *head,
+                       struct fc_board_delivery *out)
+{
+    if (!board)
+        return false;
+    pthread_mutex_lock(&board->mutex);
+    *out = board->deliveries[index % FC_BOARD_DELIVERIES_KEPT];
+    pthread_mutex_unlock(&board->mutex);
+    return fc_hash_eq(&out->head, head);
 }

@@ -1,4 +1,4 @@
-/* The board holds conditions that only the running node knows about, such as a failed reload. The
+/* The board holds what only the running node knows, mostly conditions such as a failed reload. The
  * component that detects a condition posts it, and withdraws it when it is over. All functions are
  * thread-safe, and do nothing if the board is NULL. */
 #ifndef FC_NODE_STATE_CONDITIONS_BOARD_H
@@ -42,5 +42,20 @@ FC_MUST_USE enum fc_err fc_board_post_waiting_feeds(struct fc_board *board,
  * a full disk, the file of a running node is out of date. */
 FC_MUST_USE enum fc_err fc_board_waiting_feeds(struct fc_board *board, const struct fc_home *home,
                                                struct fc_waiting_feeds *out);
+
+/* How a feed's head reached this node. The board remembers that for the latest arrivals only. */
+struct fc_board_delivery {
+    struct fc_hash head;
+    struct fc_key peer;
+    uint64_t time_ms; /* by this node's clock */
+};
+enum { FC_BOARD_DELIVERIES_KEPT = 2048 };
+
+/* `index` is the head's position in the arrival log. */
+void fc_board_post_delivery(struct fc_board *board, uint64_t index,
+                            const struct fc_board_delivery *delivery);
+/* Returns false if it is not known. */
+bool fc_board_delivery(struct fc_board *board, uint64_t index, const struct fc_hash *head,
+                       struct fc_board_delivery *out);
 
 #endif
