@@ -10,7 +10,7 @@ import { Follower } from "./proof/follow.js";
 /** @import { FederationId, Told, Verdict, Verify } from "../../packaging/npm/index.js" */
 /** @import { Change } from "../types.js" */
 
-/** @typedef {"checked" | "missing" | "invalid"} Mark */
+/** @typedef {"checked" | "caught_up" | "missing" | "invalid"} Mark */
 
 const CACHE_SIZE_MAX = 1000;
 
@@ -27,7 +27,7 @@ const marks = {
   refused: "invalid",
 };
 
-const tones = { checked: "good", missing: "warn", invalid: "bad" };
+const tones = { checked: "good", caught_up: "", missing: "warn", invalid: "bad" };
 
 /**
  * Caches results, because every proof repeats the governors' signatures.
@@ -103,7 +103,10 @@ export class Checking {
     if (change.type !== "head") return undefined; /* only needed for the follower to track the governors */
     /* "missing" means that earlier changes were missed. That is expected for the first change seen of a feed, which
      * has no previous version (`after`). */
-    const mark = result.verdict === "missing" && !result.after ? "checked" : marks[result.verdict];
+    let mark = marks[result.verdict];
+    if (mark === "missing" && !result.after) mark = "checked";
+    /* A node that catches up gets a feed's latest state instead of each change, and says so. */
+    if (mark === "missing" && !change.feed?.ops) mark = "caught_up";
     return mark && mark !== "invalid" && !matchesSigned(change, result) ? "invalid" : mark;
   }
 
@@ -118,7 +121,7 @@ export class Checking {
     return mark.then(
       (word) =>
         word &&
-        h("span", { class: `badge ${tones[word]}` }, icon(word === "checked" ? "check" : "warn"), t(`changes.${word}`)),
+        h("span", { class: `badge ${tones[word]}` }, icon(word === "checked" || word === "caught_up" ? "check" : "warn"), t(`changes.${word}`)),
     );
   }
 }

@@ -6,6 +6,7 @@ import { choose, current, languages, start, t } from "./i18n.js";
 import { checkUser, userName } from "./signed_in.js";
 import { busy, fault } from "./states.js";
 import * as search from "./view_search.js";
+import { showWhoseNode } from "./whose_node.js";
 
 const routes = [
   [/^\/(?:search)?$/, "search", async () => search],
@@ -22,10 +23,10 @@ const routes = [
 ];
 /* What the server sends is all there is to see. */
 const served = /^\/(?:take-part|sources(?:\/[^/]+)?)$/;
-const sections = [["/", "search"], ["/participants", "participants"], ["/take-part", "part"]];
+const sections = [["/", "search"], ["/participants", "participants"], ["/federation", "federation"], ["/take-part", "part"]];
 const hasSignIn = Boolean(document.querySelector("#top nav a[href$='/account']"));
 if (hasSignIn) sections.push(["/account", "account"]);
-const technical = [["/federation", "federation"], ["/changes", "changes"], ["/check", "check"]];
+const technical = [["/changes", "changes"], ["/check", "check"]];
 const main = document.getElementById("main");
 /* The server renders the federation's name, the logo and the operator's links from its configuration. */
 const brand = document.querySelector("#top .brand"), siteLinks = [...document.querySelectorAll("#foot [data-message]")];
@@ -192,11 +193,12 @@ function header() {
 const syncTones = { "in sync": "good", "catching up": "warn", "no peers": "warn", "not a member": "bad", "not running": "bad" };
 async function footer() {
   const foot = document.getElementById("foot");
-  const links = [siteLinks, h("a", { href: "/help" }, t("nav.help")), h("a", { href: "/v1/openapi.json" }, t("foot.api"))];
+  const links = [siteLinks, h("a", { href: "/help" }, t("nav.help")), h("a", { href: "/api" }, t("foot.api"))];
   let state;
   try {
     const status = await get("/v1/status");
     const word = status.sync.replaceAll(" ", "_");
+    showWhoseNode(status);
     state = h("span", { class: "row" },
       h("span", { class: `badge ${syncTones[status.sync] ?? ""}` }, h("span", { class: "dot" }), t(`sync.${word}`)),
       h("span", {}, t("foot.holds", { charter: status.charter, n: status.public_entries ?? status.entries })));

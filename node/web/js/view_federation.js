@@ -1,5 +1,6 @@
 /* The federation as this node sees it: who governs, the nodes, who stands where. */
 import { all, get, participantNames } from "./api.js";
+import { Changes } from "./change_list.js";
 import { h, replace } from "./dom.js";
 import { ago, bytes as size, country, list, number, t, time } from "./i18n.js";
 import { blank, map } from "./map.js";
@@ -8,6 +9,7 @@ import { table } from "./table.js";
 
 const EVERY_MS = 10000, EVERY_LARGE_MS = 60000;
 const READ = 5000, DRAWN = 1000, LISTED = 200; /* nodes */
+const CHANGES_SHOWN = 4;
 
 /* -- what is known of each node ------------------------------------------------------------------ */
 
@@ -40,8 +42,9 @@ function gather(nodes, { peers }, status, names) {
 function digestCell(node, status) {
   const seen = node.checkpoint;
   if (!seen) return t("node.no_checkpoint");
-  const same = seen.digest === status.digest;
-  return [h("span", { class: "hash" }, seen.digest.slice(0, 12)), " ", same && !node.self && h("span", { class: "badge good" }, t("node.same_digest")),
+  /* A node signs its digest every few minutes. Once the catalogue has changed, that digest is history, not a difference. */
+  const same = seen.digest === status.digest, isOutdated = !same && node.tone !== "bad" && Date.parse(seen.time) <= Date.parse(status.newest_signed);
+  return [isOutdated ? t("node.earlier") : h("span", { class: "hash" }, seen.digest.slice(0, 12)), " ", same && !node.self && h("span", { class: "badge good" }, t("node.same_digest")),
     !node.self && h("div", { class: "small muted" }, t("node.as_of", { ago: ago(seen.time) }))];
 }
 
@@ -65,7 +68,8 @@ function tiles(status) {
   const tone = status.sync === "in sync" ? "good" : "warn";
   return h("dl", { class: "tiles" },
     tile(t("status.sync"), h("span", { class: `badge ${tone}` }, h("span", { class: "dot" }), t(`sync.${status.sync.replaceAll(" ", "_")}`)), status.synced ? t("status.synced", { ago: ago(status.synced) }) : undefined),
-    tile(t("status.entries"), number(status.entries), t("status.entries_more", { bytes: size(status.bytes), n: status.feeds })),
+    tile(t("status.entries"), number(status.public_entries ?? status.entries), [t("status.entries_more", { bytes: size(status.bytes), n: status.feeds }),
+      status.entries > status.public_entries && status.public_entries !== null && h("div", {}, t("status.unlisted", { count: number(status.entries - status.public_entries) }))]),
     tile(t("status.peers"), number(status.peers_open), t("status.peers_more", { n: status.peers_in_sync })),
     tile(t("status.missing"), number(status.contents_missing), t("status.newest", { ago: status.newest_signed ? ago(status.newest_signed) : t("never") })),
     tile(t("status.digest"), h("span", { class: "hash" }, status.digest), t("status.digest_more")));
@@ -101,26 +105,40 @@ function summary(nodes) {
 }
 
 export async function open({ place, signal }) {
-  const live = h("div", { class: "stack loose" }), stale = h("div");
-  let seen = "", seenLast = await load(signal);
-  const show = async (loaded) => {
-    const { status, nodes, charter } = loaded, words = summary(loaded.known);
-    const picture = JSON.stringify([words, nodes.map((it) => [it.key, it.tone, it.linked])]);
-    const figure = (picture === seen && live.querySelector("figure.map")) || blank();
-    const scrolled = live.querySelector(".scroll")?.scrollLeft ?? 0;
-    seen = picture;
-    replace(live, status.disputed && notice("bad", h("strong", {}, t("charter.disputed")), h("p", {}, t("charter.disputed_text"))), status.certificates_ending.map((it) => endNotice(it.name, it.until)), h("div", { class: "overview" }, tiles(status), figure),
-      h("div", { class: "stack" }, h("h2", {}, t("node.title")), h("p", { class: "muted" }, words), cut(loaded), table(t("node.title"), columns(status), nodes.slice(0, LISTED))),
+  const notices = h("div", { class: "stack" }), live = h("div", { class: "stack loose" }), stale = h("div");
+  let figure = blank(), drawn = "";
+  const changes = new Changes({ signal, most: CHANGES_SHOWN, onLive: (change) => change.type === "head" && figure.pulse?.(change.delivery?.node_key) });
+  let [seenLast] = await Promise.all([load(signal), changes.start()]);
+  const draw = async () => {
+    const { nodes, known } = seenLast, width = figure.clientWidth, picture = JSON.stringify([width, nodes.map((it) => [it.key, it.tone, it.linked])]);
+    if (width === 0 || picture === drawn) return;
+    drawn = picture;
+    const next = await map(nodes, summary(known), width);
+    if (picture !== drawn) return;
+    figure.replaceWith(next);
+    figure = next;
+  };
+  const show = (loaded) => {
+    const { status, nodes, charter } = loaded, scrolled = live.querySelector(".scroll")?.scrollLeft ?? 0;
+    replace(notices, status.disputed && notice("bad", h("strong", {}, t("charter.disputed")), h("p", {}, t("charter.disputed_text"))), status.certificates_ending.map((it) => endNotice(it.name, it.until)));
+    replace(live, tiles(status),
+      h("div", { class: "stack" }, h("h2", {}, t("node.title")), h("p", { class: "muted" }, summary(loaded.known)), cut(loaded), table(t("node.title"), columns(status), nodes.slice(0, LISTED))),
       charterCard(charter, status), h("p", { class: "small muted" }, t("federation.as_of", { time: time(status.now) })));
     live.querySelector(".scroll").scrollLeft = scrolled;
-    if (figure.hasAttribute("aria-busy")) map(nodes, words).then((drawn) => figure.replaceWith(drawn)); /* text first */
+    draw();
   };
-  await show(seenLast);
-  replace(place, h("div", { class: "stack loose" }, h("header", { class: "stack" }, h("h1", {}, seenLast.status.charter || t("federation.title")), h("p", { class: "lead" }, t("federation.lead"))), stale, live));
+  const overview = h("div", { class: "overview" }, figure, h("section", { class: "stack", "aria-labelledby": "latest" },
+    h("div", { class: "row" }, h("h2", { id: "latest" }, h("a", { href: "/changes" }, t("changes.title"))), changes.state, h("span", { class: "end" }, changes.pause)), changes.list, changes.nothing));
+  const resizing = new ResizeObserver(draw); /* also draws first, once the page has a width */
+  resizing.observe(overview);
+  signal.addEventListener("abort", () => resizing.disconnect());
+  show(seenLast);
+  replace(place, h("div", { class: "stack loose" }, h("header", { class: "stack" }, h("h1", {}, seenLast.status.charter || t("federation.title")), h("p", { class: "lead" }, t("federation.lead")), h("p", { class: "lead" }, t("federation.how"))),
+    stale, notices, overview, live));
   const again = async () => {
     if (document.visibilityState !== "visible" || live.contains(document.activeElement)) return;
     try {
-      await show(seenLast = await load(signal));
+      show(seenLast = await load(signal));
       replace(stale);
     } catch (problem) {
       if (problem.name !== "AbortError") replace(stale, notice("warn", h("p", {}, t("federation.stale", { ago: ago(seenLast.status.now) }))));

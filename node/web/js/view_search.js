@@ -14,6 +14,7 @@ import { also, note } from "./search_told.js";
 import { takeAlong } from "./take_along.js";
 import { empty, fault } from "./states.js";
 import { verdictNote } from "./verdict_view.js";
+import { whoseNode } from "./whose_node.js";
 
 const TYPING_MS = 160; /* of silence before a letter is searched with */
 const QUIET_MS = 600; /* without a new result until it is read out */
@@ -84,7 +85,7 @@ class Search {
       h("label", { for: "query", class: "unseen" }, t("search.label")),
       h("div", { class: "box" }, icon("search"), this.field, h("kbd", { "aria-hidden": "true" }, "/")),
       h("p", { id: "query-help", class: "small muted" }, h("a", { href: "/help" }, t("search.help"))));
-    replace(this.place, h("div", { class: "hero" }, this.title, this.lead, form, this.themes),
+    replace(this.place, h("div", { class: "hero" }, this.title, this.lead, form, this.themes, whoseNode),
       h("div", { class: "columns" },
         h("details", { class: "narrow", open: matchMedia("(min-width: 60rem)").matches }, h("summary", {}, t("search.narrow")), this.facets),
         h("section", { "aria-label": t("search.results") },
@@ -197,7 +198,7 @@ class Search {
     this.place.classList.toggle("asked", !nothing);
     replace(this.themes, this.first && mainThemes(page.facets.theme?.values ?? []).map((it) => h("li", {}, h("button", { type: "button", class: "chip", on: { click: () => this.toggle("theme", it.value, true) } },
       valueName("theme", it.value, it.name), " ", h("span", { class: "muted" }, number(it.count))))));
-    this.lead.hidden = !nothing;
+    this.lead.hidden = whoseNode.hidden = !nothing;
     const focusedHit = focus.matches(".hit h2 a") && focus.href;
     replace(this.results, this.cards(page));
     [...this.results.querySelectorAll("h2 a")].find((link) => link.href === focusedHit)?.focus({ preventScroll: true });
