@@ -6,6 +6,7 @@
  * "prohibition sell", "permission use spatial isPartOf EU". */
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
+#include "store/util/ascii.h"
 
 enum { NESTED_LEVELS_MAX = 4 }; /* of duties within duties, and of logical constraints */
 
@@ -21,17 +22,39 @@ static const char *blank_name(const struct fc_desc_object *object)
     return label && label[0] && !strpbrk(label, "0123456789") ? label : NULL;
 }
 
-/* The local name of "odrl:use" or "urn:iso:std:iso:3166:EU". Other texts are unchanged. */
+static const char *text_of(struct fc_describer *describer, struct fc_desc_object *object)
+{
+    const char *label = blank_name(object);
+    return label ? label : fc_desc_scalar(describer, object);
+}
+
+/* The local name of an action, operator or left operand, such as "odrl:use". Other texts are
+ * unchanged. */
 static const char *name_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
-    const char *text = blank_name(object);
-    if (!text)
-        text = fc_desc_scalar(describer, object);
+    const char *text = text_of(describer, object);
     if (!text || !fc_iri_ok(text))
         return text;
     text = fc_iri_local(text);
     const char *colon = strrchr(text, ':');
     return colon ? colon + 1 : text;
+}
+
+/* The value of a right operand. A colon is part of it, as in "DataExchangeGovernance:1.0". Only two
+ * kinds of IRI are shortened: "urn:iso:std:iso:3166:EU" to its country code, and a web address to
+ * its last segment, if that is a name rather than a number or a version. */
+static const char *value_of(struct fc_describer *describer, struct fc_desc_object *object)
+{
+    static const char iso_3166[] = ":3166:";
+    const char *text = text_of(describer, object);
+    if (!text || !fc_iri_ok(text))
+        return text;
+    const char *country = strstr(text, iso_3166);
+    if (country && fc_ascii_letter(country[strlen(iso_3166)]))
+        return country + strlen(iso_3166);
+    const char *last = fc_iri_local(text);
+    const bool is_version = last[0] == 'v' && fc_ascii_digit(last[1]);
+    return fc_desc_is_web_url(text) && fc_ascii_letter(last[0]) && !is_version ? last : text;
 }
 
 static const char *first_name(struct fc_describer *describer, const struct fc_desc_node *node,
@@ -50,7 +73,7 @@ static struct fc_desc_strings right_operand(struct fc_describer *describer,
         fc_desc_objects_of(describer, constraint, FC_PROP_RIGHT_OPERAND);
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < objects.count; i++)
-        fc_desc_add_string(describer, &names, name_of(describer, &objects.items[i]));
+        fc_desc_add_string(describer, &names, value_of(describer, &objects.items[i]));
     return fc_desc_dedup_strings(describer, &names);
 }
 
