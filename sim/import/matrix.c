@@ -5,6 +5,7 @@
 
 #include "sim/import/builder.h"
 #include "sim/import/delimited_text.h"
+#include "store/util/formula_sign.h"
 
 struct shape {
     size_t rows, columns; /* not counting the header and the row names */
@@ -158,7 +159,8 @@ bool fc_import_is_matrix(struct fc_span text, const char *separator)
  * formula. */
 static uint32_t find_or_add_node(struct fc_builder *builder, struct fc_span name)
 {
-    if (name.len > 1 && name.data[0] == '\'' && strchr("=+-@'", name.data[1]))
+    if (name.len > 1 && name.data[0] == '\'' &&
+        (name.data[1] == '\'' || fc_formula_sign_begins(fc_span_from(name, 1))))
         name = fc_span(name.data + 1, name.len - 1);
     return fc_builder_find_or_add_node(builder, name);
 }

@@ -8,6 +8,7 @@
 #include "sim/topology/construction.h"
 #include "sim/topology/priv.h"
 #include "store/util/append.h"
+#include "store/util/formula_sign.h"
 
 enum { MATRIX_NODES_MAX = 5000 };
 
@@ -49,7 +50,8 @@ static void print_name(struct fc_buf *out, const char *name)
 /* In CSV. An apostrophe keeps spreadsheets from taking a name for a formula. */
 static void print_field(struct fc_buf *out, const char *text)
 {
-    bool formula = *text && strchr("=+-@'", *text) && text[1 + strspn(text + 1, "0123456789")];
+    bool formula = (*text == '\'' || fc_formula_sign_begins(fc_span_str(text))) &&
+                   text[1 + strspn(text + 1, "0123456789")];
     if (formula || strpbrk(text, "\",#%{|;"))
         print_quoted(out, formula ? "'" : "", text);
     else

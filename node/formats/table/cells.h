@@ -4,6 +4,7 @@
 #define FC_NODE_FORMATS_TABLE_CELLS_H
 
 #include "store/util/bytes.h"
+#include "store/util/formula_sign.h"
 #include "store/util/os/spill.h"
 
 enum {
@@ -90,8 +91,8 @@ static inline const char *fc_workbook_text(const struct fc_workbook *book, uint3
  * The readers remove one apostrophe from such text. */
 static inline bool fc_cell_is_formula(const char *text)
 {
-    const char first = text[strspn(text, "'")];
-    return first && strchr("=+-@#", first);
+    const char *rest = text + strspn(text, "'");
+    return rest[0] == '#' || fc_formula_sign_begins(fc_span_str(rest));
 }
 
 /* Returns a cell, or NULL if it is empty. `row` is an index into `rows`. */
