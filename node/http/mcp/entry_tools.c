@@ -135,7 +135,12 @@ static const struct fc_mcp_field entry_fields[] = {
     {"conforms", FC_MCP_ID, .description = "Whether it follows the federation's rules."},
     {"description", FC_MCP_OBJECT,
      .description = "What the document states: title, descriptions, keywords, publisher, contacts, "
-                    "licenses, prices, places, periods, endpoints, citation and more."},
+                    "licenses, prices, places, periods, endpoints, citation and more. "
+                    "`attestations` names what a trusted issuer attests now. `certifications` "
+                    "includes the provider's unchecked claims. `attestations_details` and "
+                    "`certifications_details` add the ended ones, and each one's state, basis, "
+                    "issuer, caveats and mirror: read them before you cite one."},
+    {"warnings", FC_MCP_NAMES, .description = "Reasons for caution, such as expired."},
     {"signature", FC_MCP_OBJECT,
      .description = "The check of a credential's own signature. Every entry is also signed by its "
                     "participant: see get_proof."},

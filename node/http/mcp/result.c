@@ -100,7 +100,8 @@ struct target {
     const char *key;   /* NULL in a list */
     const char *label; /* names the value in "truncated" */
     size_t text_bytes_max;
-    bool names_only; /* reduce the objects in a list to their names */
+    bool names_only;    /* reduce the objects in a list to their names */
+    bool keeps_details; /* do not reduce the objects in a list to their "text" */
 };
 
 static void copy_value(struct target to, const struct fc_json_value *value);
@@ -172,15 +173,48 @@ static const struct fc_json_value *name_of(const struct fc_json_value *item)
     return item;
 }
 
+/* Whether the item says more than a "text" and its "language", as an attestation does. */
+static bool is_qualified_text(const struct fc_json_value *item)
+{
+    const struct fc_json_value *value;
+    void *cursor = NULL;
+    const char *name;
+    if (!fc_json_get(item, "text"))
+        return false;
+    while ((name = fc_json_next(item, &cursor, &value)))
+        if (strcmp(name, "text") != 0 && strcmp(name, "language") != 0)
+            return true;
+    return false;
+}
+
+static bool has_qualified_text(const struct fc_json_value *list)
+{
+    for (size_t i = 0; fc_json_kind(list) == FC_JSON_ARRAY && i < fc_json_count(list); i++)
+        if (is_qualified_text(fc_json_at(list, i)))
+            return true;
+    return false;
+}
+
+/* Whether the item's text alone would mislead: it names a certificate that does not count now, or
+ * that is the provider's and not this offer's. */
+static bool misleads_alone(const struct fc_json_value *item)
+{
+    const char *state = fc_json_get_text(item, "state"), *kind = fc_json_get_text(item, "kind");
+    return (state && strcmp(state, "current") != 0) || fc_json_get(item, "withdrawn_by") ||
+           (kind && strcmp(kind, "provider") == 0);
+}
+
 /* Copies up to MCP_LIST_MAX items. A translated text is an item such as {"text": "Wasser",
  * "language": "de"}. Only the texts in one chosen language, and those without a language, are kept.
- * They become plain strings. */
+ * They become plain strings. So do qualified texts, unless the target keeps their details. */
 static void copy_list(struct target to, const struct fc_json_value *list)
 {
     const char *chosen = choose_language(to.result, list);
+    const bool keeps_details = to.keeps_details;
     size_t count = 0;
     fc_json_array(to.result->json, to.key);
     to.key = NULL;
+    to.keeps_details = false;
     for (size_t i = 0; i < fc_json_count(list); i++) {
         const struct fc_json_value *item = fc_json_at(list, i);
         const char *language = language_of(item);
@@ -190,7 +224,10 @@ static void copy_list(struct target to, const struct fc_json_value *list)
             continue;
         }
 
-        if (fc_json_get(item, "text"))
+        const bool becomes_text = fc_json_get(item, "text") && !keeps_details;
+        if (becomes_text && misleads_alone(item))
+            continue;
+        if (becomes_text)
             item = fc_json_get(item, "text");
         else if (to.names_only)
             item = name_of(item);
@@ -217,6 +254,17 @@ static bool is_redundant(const char *name, const struct fc_json_value *value)
            (strcmp(name, "titles") == 0 && fc_json_count(value) == 1);
 }
 
+/* Copies the list NAME again as NAME_details, with whole items. Released nodes give NAME as
+ * strings, so it cannot change its type. */
+static void copy_details(struct target to, const struct fc_json_value *list)
+{
+    char key[64];
+    (void)snprintf(key, sizeof key, "%s_details", to.key);
+    to.key = to.label = key;
+    to.keeps_details = true;
+    copy_list(to, list);
+}
+
 static void copy_object(struct target to, const struct fc_json_value *object)
 {
     const struct fc_json_value *value;
@@ -224,8 +272,11 @@ static void copy_object(struct target to, const struct fc_json_value *object)
     fc_json_object(to.result->json, to.key);
     while ((to.key = fc_json_next(object, &cursor, &value))) {
         to.label = to.key;
-        if (!is_redundant(to.key, value))
-            copy_value(to, value);
+        if (is_redundant(to.key, value))
+            continue;
+        copy_value(to, value);
+        if (has_qualified_text(value))
+            copy_details(to, value);
     }
     fc_json_end(to.result->json);
 }

@@ -91,6 +91,17 @@ static const struct fc_mcp_argument search_arguments[] = {
      .parameter = "cursor"},
     {0}};
 
+static const struct fc_mcp_field attestation_fields[] = {
+    {"name", FC_MCP_TEXT, .source = "text"},
+    {"state", FC_MCP_ID, .description = "It counts only if this is current."},
+    {"problem", FC_MCP_ID, .description = "Why it does not count."},
+    {"kind", FC_MCP_ID, .description = "provider: it says nothing about this offer."},
+    {.name = "issuer_name", .type = FC_MCP_TEXT},
+    {.name = "valid_until", .type = FC_MCP_ID},
+    {.name = "caveats", .type = FC_MCP_NAMES},
+    {"mirror", FC_MCP_OBJECT, .description = "The member that copied it from the issuer's list."},
+    {0}};
+
 static const struct fc_mcp_field hit_fields[] = {
     {"key", FC_MCP_ID, .description = "With `participant`, identifies it for the other tools."},
     {"participant", FC_MCP_ID, .description = "The id of the member that published it."},
@@ -117,7 +128,9 @@ static const struct fc_mcp_field hit_fields[] = {
     {"monthly", FC_MCP_OBJECT,
      .description = "What a month of continuous use costs. Compare this, not `price`, and tell the "
                     "user what it assumes and excludes."},
+    {"attestations", FC_MCP_OBJECT_LIST, .items = attestation_fields},
     {"status", FC_MCP_ID, .description = "active, deprecated, ended or revoked."},
+    {"warnings", FC_MCP_NAMES, .description = "Reasons for caution, such as expired."},
     {.name = "valid_until", .type = FC_MCP_ID},
     {"credential_status", FC_MCP_ID, .description = "What its issuer's status list says."},
     {"contested", FC_MCP_FLAG, .description = "The participant's feed is frozen or in dispute."},
