@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/core/local/imposed_keys.h"
+#include "store/search/read/query_result.h"
 
 #define DEFINITION(id, name, grave, explanation) {name, grave, explanation},
 const struct fc_warning_definition fc_warnings[FC_WARNINGS] = {FC_WARNING_TABLE(DEFINITION)};
@@ -64,6 +65,15 @@ uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t
 {
     return fc_warnings_of_document(about->lifecycle ? about->lifecycle->code : NULL,
                                    about->valid_from, about->valid_until, now_ms);
+}
+
+uint32_t fc_warnings_of_hit(struct fc_replica *replica, const struct fc_query_hit *hit,
+                            uint64_t now_ms)
+{
+    return fc_warnings_of_entry(replica, &hit->participant, hit->status, hit->content, false) |
+           fc_warnings_of_document(fc_card_first(hit->card, FC_CARD_LIFECYCLE),
+                                   fc_card_first(hit->card, FC_CARD_VALID_FROM),
+                                   fc_card_first(hit->card, FC_CARD_VALID_UNTIL), now_ms);
 }
 
 /* A credential's `standing` is what its issuer's status lists say about it. */

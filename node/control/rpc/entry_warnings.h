@@ -65,6 +65,11 @@ uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,
                                  const char *valid_until, uint64_t now_ms);
 uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms);
 
+/* The warnings of a search hit's entry and document. */
+struct fc_query_hit;
+uint32_t fc_warnings_of_hit(struct fc_replica *replica, const struct fc_query_hit *hit,
+                            uint64_t now_ms);
+
 /* Warnings from the check of the document's signature and status lists. */
 uint32_t fc_warnings_of_credential(const struct fc_credential *credential);
 

@@ -231,16 +231,6 @@ static struct fc_cache *status_cache_of(struct fc_replica *replica)
     return cache;
 }
 
-static uint32_t warnings_of(struct fc_replica *replica, const struct fc_query_hit *hit,
-                            uint64_t now_ms)
-{
-    return fc_warnings_of_entry(replica, &hit->participant, hit->status,
-                                hit->content, false) |
-           fc_warnings_of_document(fc_card_first(hit->card, FC_CARD_LIFECYCLE),
-                                   fc_card_first(hit->card, FC_CARD_VALID_FROM),
-                                   fc_card_first(hit->card, FC_CARD_VALID_UNTIL), now_ms);
-}
-
 enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *const *views,
                                  const struct fc_query_result *result, uint64_t now_ms,
                                  struct fc_hit_check *checks)
@@ -279,7 +269,7 @@ enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *
             *known = (struct cached_status){now_ms, checks[i]};
     }
     for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++) {
-        checks[i].warnings |= warnings_of(replica, &result->hits[i], now_ms);
+        checks[i].warnings |= fc_warnings_of_hit(replica, &result->hits[i], now_ms);
         checks[i].now_ms = now_ms;
     }
     fc_standing_destroy(lists);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/control/rpc/entry_warnings.h"
 #include "node/http/html/entry_times.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
@@ -127,6 +128,34 @@ static struct fc_span author_of(const struct fc_query_hit *hit)
     return fc_title_provider(hit->provider, hit->member);
 }
 
+/* Whether a member has copied the offer from its author. As on the page, datasets are not marked,
+ * because nearly all of them are copies. */
+static bool is_copy(const struct fc_query_hit *hit)
+{
+    return hit->origin == FC_OFFER_COPY &&
+           (hit->list.len > 0 || fc_span_eq(hit->kind, fc_span_str("service")));
+}
+
+/* Atom's categories, which JSON Feed calls tags: the kind, then "copy" and the hit's warnings. */
+struct tags {
+    struct fc_span items[2 + FC_WARNINGS];
+    size_t count;
+};
+
+static struct tags tags_of(const struct feed *feed, const struct fc_query_hit *hit)
+{
+    const uint32_t warnings = fc_warnings_of_hit(feed->replica, hit, fc_http_now_ms(feed->call));
+    struct tags tags = {0};
+    if (hit->kind.len > 0)
+        tags.items[tags.count++] = hit->kind;
+    if (is_copy(hit))
+        tags.items[tags.count++] = fc_span_str("copy");
+    for (unsigned i = 0; i < FC_WARNINGS; i++)
+        if (warnings & (1U << i))
+            tags.items[tags.count++] = fc_span_str(fc_warnings[i].name);
+    return tags;
+}
+
 /* -- Atom -------------------------------------------------------------------------------------- */
 
 static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *out)
@@ -140,8 +169,12 @@ static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *o
               "<author><name>%.*s</name></author>\n",
               id, FC_SPAN_ARGS(title_of(hit)), fc_date_text(feed->changed_ms[i], time),
               entry_url(feed, hit, url), FC_SPAN_ARGS(author_of(hit)));
-    if (hit->kind.len > 0)
-        fc_markup(out, NULL, "<category term=\"%.*s\"/>\n", FC_SPAN_ARGS(hit->kind));
+    const struct tags tags = tags_of(feed, hit);
+    for (size_t k = 0; k < tags.count; k++)
+        fc_markup(out, NULL, "<category term=\"%.*s\"/>\n", FC_SPAN_ARGS(tags.items[k]));
+    if (is_copy(hit))
+        fc_markup(out, NULL, "<contributor><name>%.*s</name></contributor>\n",
+                  FC_SPAN_ARGS(hit->member));
     if (hit->snippet.text.len > 0)
         fc_markup(out, NULL, "<summary>%.*s</summary>\n", FC_SPAN_ARGS(hit->snippet.text));
     fc_markup(out, NULL, "</entry>\n");
@@ -190,9 +223,11 @@ static void put_json_item(struct fc_json *json, const struct feed *feed, uint32_
     fc_json_span(json, "name", author_of(hit));
     fc_json_end(json);
     fc_json_end(json);
-    if (hit->kind.len > 0) {
+    const struct tags tags = tags_of(feed, hit);
+    if (tags.count > 0) {
         fc_json_array(json, "tags");
-        fc_json_span(json, NULL, hit->kind);
+        for (size_t k = 0; k < tags.count; k++)
+            fc_json_span(json, NULL, tags.items[k]);
         fc_json_end(json);
     }
     fc_json_end(json);
