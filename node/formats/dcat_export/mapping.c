@@ -16,6 +16,7 @@
 #include "store/util/date.h"
 #include "store/util/url.h"
 
+#define ADMS       "http://www.w3.org/ns/adms#"
 #define DCAT_AP    "http://data.europa.eu/r5r/"
 #define RDFS_LABEL "http://www.w3.org/2000/01/rdf-schema#label"
 #define SKOS       "http://www.w3.org/2004/02/skos/core#"
@@ -276,6 +277,16 @@ static void add_classification(struct mapping *map)
     }
 }
 
+/* Without these, a withdrawn or expired entry, such as a register's row, would look current. */
+static void add_validity(struct mapping *map)
+{
+    static const struct value_rule status = {ADMS "status", SKOS "Concept", SKOS "prefLabel"};
+    const struct fc_code *lifecycle = map->about->lifecycle;
+    add_date(map, map->key, "https://schema.org/expires", map->about->valid_until);
+    if (lifecycle && strcmp(lifecycle->code, "current") != 0)
+        add_value(map, map->key, &status, &(struct fc_desc_value){.code = lifecycle});
+}
+
 static bool has_link(struct fc_desc_strings iris)
 {
     for (uint32_t i = 0; i < iris.count; i++)
@@ -381,6 +392,7 @@ static void add_resource(struct mapping *map)
     add_themes(map);
     add_classification(map);
     add_coverage(map);
+    add_validity(map);
 
     if (is_dataset) {
         add_distributions(map);
