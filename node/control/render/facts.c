@@ -70,7 +70,7 @@ void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, uint64
             !is_in_rows(facts[i].field) && fc_days_have(facts[i].days, fc_day_of(now_ms))) {
             fprintf(out, "%-13s ", first ? fields[facts[i].field].name : "");
             fc_terminal_put_unwrapped(out, fc_span_str(facts[i].text));
-            fputc('\n', out);
+            fputs(facts[i].field == FC_FACT_CERTIFIED ? " (claimed)\n" : "\n", out);
         }
     }
 }

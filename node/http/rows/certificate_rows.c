@@ -82,16 +82,23 @@ static const char *caveats_text(struct fc_row_builder *builder,
     return text;
 }
 
+/* Returns NULL unless it is a mirror's row. */
+static const char *copied_by(struct fc_row_builder *builder,
+                             const struct fc_attestation_mirror *mirror)
+{
+    if (!mirror->url)
+        return NULL;
+    return fc_row_format_message(builder, "attestation.mirror",
+                                 mirror->keeper ? mirror->keeper : "?");
+}
+
 /* Says who copied the register, from where, and when. Returns NULL unless it is a mirror's row. */
 static const char *mirror_text(struct fc_row_builder *builder,
                                const struct fc_attestation_mirror *mirror)
 {
     if (!mirror->url)
         return NULL;
-    const char *text = fc_row_join(
-        builder,
-        fc_row_format_message(builder, "attestation.mirror", mirror->keeper ? mirror->keeper : "?"),
-        " · ", mirror->url);
+    const char *text = fc_row_join(builder, copied_by(builder, mirror), " · ", mirror->url);
     return fc_row_join(builder, text, " · ",
                        mirror->checked_ms > 0
                            ? message_with_date(builder, "attestation.checked", mirror->checked_ms)
@@ -156,6 +163,7 @@ static struct fc_row_item attestation_item(struct fc_row_builder *builder,
                             attestation->service),
         .note = attestation_note(builder, attestation),
         .warning = attestation_warning(builder, attestation),
+        .copied_by = copied_by(builder, &attestation->mirror),
         .evidence = {
             .text = message(builder, is_label ? "attestation.view_label" : "attestation.view_row"),
             .href = fc_row_entry_path(builder, &attestation->participant, attestation->key),

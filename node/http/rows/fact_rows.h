@@ -48,6 +48,7 @@ struct fc_row_item {
     const char *href;             /* a web, mailto: or tel: address, or a path of this site */
     const char *note;             /* minor details */
     const char *warning;          /* why it must not be relied on */
+    const char *copied_by;        /* the part of `note` that names a register's mirror */
     bool is_heading;              /* the item is a heading for those that follow */
     struct fc_desc_strings codes; /* what the command line prints instead of the text */
     enum fc_row_standing standing;

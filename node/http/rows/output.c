@@ -169,12 +169,18 @@ void fc_fact_rows_print(const struct fc_fact_rows *rows, FILE *out)
 
 /* Adds a text to the line that summarises a search result. `*printed` tracks whether that line has
  * been started. */
-static void print_card_text(FILE *out, const char *text, const char *warning, bool *printed)
+static void print_card_item(FILE *out, const struct fc_row_item *item, bool *printed)
 {
+    const char *const remarks[] = {item->warning, item->copied_by};
     (void)fputs(*printed ? " | " : "  ", out);
-    fc_terminal_put_unwrapped(out, fc_span_str(text));
-    if (warning)
-        (void)fprintf(out, " (%s)", warning);
+    fc_terminal_put_unwrapped(out, fc_span_str(item->text));
+    for (size_t i = 0; i < sizeof remarks / sizeof remarks[0]; i++) {
+        if (!remarks[i])
+            continue;
+        (void)fputs(" (", out);
+        fc_terminal_put_unwrapped(out, fc_span_str(remarks[i]));
+        (void)fputc(')', out);
+    }
     *printed = true;
 }
 
@@ -184,9 +190,9 @@ void fc_fact_rows_print_card(const struct fc_fact_rows *rows, FILE *out)
     for (uint32_t i = 0; i < rows->count; i++) {
         const struct fc_row *row = &rows->list[i];
         for (uint32_t k = 0; k < row->card_item_count; k++)
-            print_card_text(out, row->card_items[k].text, row->card_items[k].warning, &printed);
+            print_card_item(out, &row->card_items[k], &printed);
         for (uint32_t k = 0; k < row->card.count; k++)
-            print_card_text(out, row->card.items[k], NULL, &printed);
+            print_card_item(out, &(struct fc_row_item){.text = row->card.items[k]}, &printed);
     }
     if (printed)
         (void)fputc('\n', out);
