@@ -42,6 +42,7 @@ const columns = () => [
   ["machines.site", (it) => it.sites?.flatMap((site) => site.town ?? []).join(", ")],
   ["filter.near", (it) => it.distance_km, "km"],
   ...attributes.map(attributeColumn),
+  rowColumn("origin"),
 ];
 
 /** @type {(hits: Hit[]) => string} */
