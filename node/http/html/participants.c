@@ -9,16 +9,18 @@
 #include "node/http/html/title.h"
 #include "node/http/i18n/locale.h"
 #include "node/http/rows/sources.h"
+#include "node/http/server/paging.h"
 #include "store/derived/strays/listing.h"
 #include "store/model/description/document.h"
 
 enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
 
 /* Reads the cursor "?after=<64 hex digits>". Returns false if there is no valid one. */
-static bool read_cursor(const struct fc_http_call *call, struct fc_hash *after)
+static bool read_cursor(struct fc_http_call *call, struct fc_hash *after)
 {
     struct fc_span text;
-    return fc_http_query(call, "after", &text) && fc_span_unhex(text, after->b, 32);
+    const char *position = fc_paging_parameter(call, fc_paging_is_hash, NULL);
+    return fc_http_query(call, position, &text) && fc_span_unhex(text, after->b, 32);
 }
 
 static void put_next_link(struct fc_html_page *page, const struct fc_hash *last)

@@ -13,6 +13,7 @@
 #include "node/http/interop/interop.h"
 #include "node/http/interop/ldes_stream.h"
 #include "node/http/server/http.h"
+#include "node/http/server/paging.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 #include "store/rdf/write/write.h"
@@ -331,6 +332,13 @@ static bool parse_page_name(struct fc_span name, uint64_t *from_ms, enum format 
     return false;
 }
 
+static bool is_time(struct fc_span text, void *context)
+{
+    uint64_t time_us;
+    (void)context;
+    return fc_span_uint(text, INT64_MAX, &time_us);
+}
+
 static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
 {
     uint64_t from_ms = 0;
@@ -344,7 +352,9 @@ static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
     struct page *page = page_create(call, format);
     if (!page)
         return;
-    if (level == FC_ACTIVITY_PART && !fc_http_query_uint(call, "after", INT64_MAX, &page->after_us))
+    if (level == FC_ACTIVITY_PART &&
+        !fc_http_query_uint(call, fc_paging_parameter(call, is_time, NULL), INT64_MAX,
+                            &page->after_us))
         return;
 
     enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "node/http/server/paging.h"
 #include "store/core/replica/arrival_tags.h"
 
 enum { EPOCH_DIGITS = 16, NUMBER_DIGITS = 19 };
@@ -53,4 +54,27 @@ enum fc_err fc_arrival_cursor_read(struct fc_replica *replica, struct fc_span te
     uint32_t tag;
     const enum fc_err err = fc_arrival_tag_at(replica, *index, &tag);
     return err == FC_OK && tag != number % FC_ARRIVAL_TAG_RANGE ? FC_E_STALE : err;
+}
+
+struct log_reader {
+    struct fc_replica *replica;
+    bool is_stream;
+};
+
+/* A stale cursor is an error for a page, whereas a stream answers it with the event "reset". */
+static bool is_position(struct fc_span text, void *context)
+{
+    const struct log_reader *reader = context;
+    uint64_t index;
+    if (fc_span_eq(text, fc_span_str("now")))
+        return true;
+    const enum fc_err err = fc_arrival_cursor_read(reader->replica, text, &index);
+    return err == FC_OK || (err == FC_E_STALE && reader->is_stream);
+}
+
+bool fc_arrival_cursor_query(struct fc_http_call *call, struct fc_replica *replica, bool is_stream,
+                             struct fc_span *text)
+{
+    struct log_reader reader = {replica, is_stream};
+    return fc_http_query(call, fc_paging_parameter(call, is_position, &reader), text);
 }

@@ -24,4 +24,10 @@ FC_MUST_USE enum fc_err fc_arrival_cursor_write(struct fc_replica *replica, uint
 FC_MUST_USE enum fc_err fc_arrival_cursor_read(struct fc_replica *replica, struct fc_span text,
                                                uint64_t *index);
 
+struct fc_http_call;
+/* Gets the text of the request's parameter "after" or "cursor" (node/http/server/paging.h).
+ * Returns false if there is none to use. */
+bool fc_arrival_cursor_query(struct fc_http_call *call, struct fc_replica *replica, bool is_stream,
+                             struct fc_span *text);
+
 #endif

@@ -1,6 +1,7 @@
 /* GET /v1/files: the files of a dataset, by its key. */
 #include "node/control/render/description.h"
 #include "node/http/rows/sources.h"
+#include "node/http/server/paging.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
 #include "store/derived/offers/lookup.h"
@@ -34,8 +35,8 @@ static enum fc_err count_holder(void *ctx, struct fc_replica *from,
 /* Returns false after sending an error response. */
 static bool read_query(struct fc_http_call *call, struct request *request)
 {
-    static const char *const names[] = {"key",  "participant", "after", "limit",
-                                        "rows", "lang",        NULL};
+    static const char *const names[] = {"key",   "participant", "after", "cursor",
+                                        "limit", "rows",        "lang",  NULL};
     struct fc_span text;
     if (!fc_http_query_only(call, names) ||
         !fc_http_query_bool(call, "rows", &request->with_rows) ||
@@ -45,9 +46,10 @@ static bool read_query(struct fc_http_call *call, struct request *request)
         fc_http_fail(call, 400, "QUERY", "\"key\" must be an entry's IRI, percent-encoded.");
         return false;
     }
-    if (fc_http_query(call, "after", &text) && !fc_files_cursor_parse(text, &request->after)) {
+    const char *position = fc_paging_parameter(call, NULL, NULL);
+    if (fc_http_query(call, position, &text) && !fc_files_cursor_parse(text, &request->after)) {
         fc_http_fail(call, 400, "QUERY",
-                     "\"after\" must be the \"files_next\" value of the previous page.");
+                     "\"%s\" must be the \"files_next\" value of the previous page.", position);
         return false;
     }
     request->key_hash = fc_key_hash(request->key);

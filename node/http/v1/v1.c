@@ -13,6 +13,7 @@
 #include "node/control/rpc/withheld.h"
 #include "node/http/dsp/negotiation_details.h"
 #include "node/http/rows/sources.h"
+#include "node/http/server/paging.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
 #include "store/derived/offers/lookup.h"
@@ -273,7 +274,7 @@ bool fc_api_page(struct fc_http_call *call, uint64_t *limit, struct fc_hash *aft
 {
     struct fc_span text;
     *limit = FC_API_PAGE_DEFAULT;
-    *resumed = fc_http_query(call, "after", &text);
+    *resumed = fc_http_query(call, fc_paging_parameter(call, fc_paging_is_hash, NULL), &text);
     if (!fc_http_query_count(call, "limit", FC_API_PAGE_MAX, limit))
         return false;
     if (*resumed && !fc_span_unhex(text, after->b, 32)) {
