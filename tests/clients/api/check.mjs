@@ -4,6 +4,7 @@ import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import Ajv2020 from "ajv/dist/2020.js";
 import addFormats from "ajv-formats";
+import { closed, closedResponses } from "./closed.mjs";
 import { Examples } from "./examples.mjs";
 import { Parameters } from "./parameters.mjs";
 import { lenient, Released } from "./released.mjs";
@@ -14,8 +15,8 @@ const written = await (await fetch(`${base}/v1/openapi.json`)).text();
 const description = JSON.parse(written);
 const ajv = new Ajv2020({ strict: false, allErrors: true });
 addFormats(ajv);
-ajv.addSchema(description, "api");
-const faults = [];
+ajv.addSchema(closed(description), "api");
+const faults = closedResponses(description).map((place) => `${place}: a response must allow new fields`);
 const examples = new Examples(description);
 // The descriptions of the releases, by commit. Each lists what was dropped since because it was wrong.
 // /v1/changes still streams on request (client.mjs), but the stream is described at /v1/changes/stream.
@@ -404,7 +405,7 @@ for (const [path, method, id] of operations)
   if (asked[id]) await parameters.booleans(path, method, accepted(id));
 /** What is wrong with a value by a schema of the description, whose references are its own. */
 function wrong(schema, value) {
-  const local = JSON.parse(JSON.stringify(schema).replaceAll('"#/', '"api#/'));
+  const local = JSON.parse(JSON.stringify(closed(schema)).replaceAll('"#/', '"api#/'));
   const validate = ajv.compile(local);
   return validate(value) ? undefined : ajv.errorsText(validate.errors);
 }
