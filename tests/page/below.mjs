@@ -26,7 +26,7 @@ async function stays(at, canonical) {
   await loaded(page);
   await page.goBack();
   await page.locator("main:not(:has([data-served])) :is(.hit, table.machines)").first().waitFor();
-  for (const link of await page.locator("#top nav a:not([data-section=part]), #foot a:not([href*='/v1/'])").all()) {
+  for (const link of await page.locator("#top nav a:not([data-section=part]), #foot a:not([href*='/v1/'], [href$='/api'])").all()) {
     if (!await link.isVisible()) await page.locator(".menu summary").click();
     await link.click();
     await loaded(page);

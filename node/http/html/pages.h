@@ -8,6 +8,10 @@
 fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_participants,
     fc_page_participant, fc_page_sources, fc_page_source, fc_page_federation, fc_page_take_part;
 
+/* The API reference. */
+fc_http_handler fc_page_api, fc_page_api_tag, fc_page_api_operation, fc_page_api_schemas,
+    fc_page_api_schema;
+
 /* Error pages: 404, and 503 while the search index is unavailable. */
 fc_http_handler fc_page_not_found;
 /* 503, while the search index is rebuilt. */

@@ -67,6 +67,12 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/provider", fc_page_provider, 0, FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/logo", fc_page_logo, 0, FC_HTTP_OPEN},
     {FC_HTTP_GET, "/compare", get_compare, 0, 0},
+    /* With the access of /v1/openapi.json. Other paths below /api/ are CKAN's. */
+    {FC_HTTP_GET, "/api", fc_page_api, 0, FC_HTTP_MONITORING},
+    {FC_HTTP_GET, "/api/tags/{name}", fc_page_api_tag, 0, FC_HTTP_MONITORING},
+    {FC_HTTP_GET, "/api/operations/{name}", fc_page_api_operation, 0, FC_HTTP_MONITORING},
+    {FC_HTTP_GET, "/api/schemas", fc_page_api_schemas, 0, FC_HTTP_MONITORING},
+    {FC_HTTP_GET, "/api/schemas/{name}", fc_page_api_schema, 0, FC_HTTP_MONITORING},
     {FC_HTTP_GET, "/account", get_account, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
     {FC_HTTP_GET, "/account/{rest*}", get_account, 0, FC_HTTP_OPEN | FC_HTTP_IF_SIGN_IN},
 };

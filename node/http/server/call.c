@@ -259,7 +259,10 @@ static bool is_open(const char *pattern)
     static const char *const prefixes[] = {"/healthz",         "/readyz",          "/metrics",
                                            "/assets/",         "/v1/status",       "/v1/peers",
                                            "/v1/nodes",        "/v1/charter",      "/v1/records",
-                                           "/v1/applications", "/v1/openapi.json", "/v1/session"};
+                                           "/v1/applications", "/v1/openapi.json", "/v1/session",
+                                           "/api/tags/",       "/api/operations/", "/api/schemas"};
+    if (strcmp(pattern, "/api") == 0) /* not a prefix: CKAN's routes are below it */
+        return true;
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
         if (strncmp(pattern, prefixes[i], strlen(prefixes[i])) == 0)
             return true;
