@@ -38,8 +38,9 @@ function(add_mixed_test name)
         set(variable RELEASED_${number})
     endforeach()
     choose_labels("${test_RELEASES}")
-    fc_add_test(${name} COMMAND bash ${test_COMMAND} LABELS ${labels} NEEDS fedcat skew
-                ENVIRONMENT ${variables} SKEW=$<TARGET_FILE:skew>)
+    fc_add_test(${name} COMMAND bash ${test_COMMAND} LABELS ${labels} NEEDS fedcat skew withholding_hub
+                ENVIRONMENT ${variables} SKEW=$<TARGET_FILE:skew>
+                            WITHHOLDING_HUB=$<TARGET_FILE:withholding_hub>)
     set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED "${test_RELEASES}")
 endfunction()
 
@@ -102,7 +103,8 @@ foreach(commit version IN ZIP_LISTS releases versions)
             add_mixed_test(${name}_upgrade_${script} ${mixed} ${here}/upgrade/${script})
         endforeach()
         add_mixed_test(${name}_attestations ${mixed} ${here}/attestations)
-        foreach(script clock_jump clone future_head healing levels mirrors price_lists prices sizes snapshot)
+        foreach(script clock_jump clone future_head healing levels mirrors price_lists prices sizes snapshot
+                withholding_hubs)
             file(GLOB path ${e2e}/*/test_${script}.sh)
             add_mixed_test(${name}_${script} ${mixed} ${path})
         endforeach()
