@@ -21,8 +21,6 @@ async function looksRight(width, colorScheme) {
   const page = await browser.newPage({ viewport: { width, height: 900 }, colorScheme, locale: "en-GB", reducedMotion: "reduce" });
   const errors = [];
   page.on("console", (message) => { if (message.type() === "error") errors.push(message.text()); });
-  /* axe needs JavaScript, so it stays on, and only the page's router is left out. */
-  await page.route("**/js/main.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
   for (const path of paths) {
     const place = `${path.slice(1).replaceAll("/", "-")}-${width}-${colorScheme}`;
     await page.goto(base + path);

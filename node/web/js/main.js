@@ -22,7 +22,7 @@ const routes = [
   [/^\/account(?:\/(.*))?$/, "account", () => import("../account/shell.js")],
 ];
 /* What the server sends is all there is to see. */
-const served = /^\/(?:take-part|sources(?:\/[^/]+)?)$/;
+const served = /^\/(?:take-part|sources(?:\/[^/]+)?|api(?:\/.*)?)$/;
 const sections = [["/", "search"], ["/participants", "participants"], ["/federation", "federation"], ["/take-part", "part"]];
 const hasSignIn = Boolean(document.querySelector("#top nav a[href$='/account']"));
 if (hasSignIn) sections.push(["/account", "account"]);
