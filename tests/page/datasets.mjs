@@ -177,6 +177,6 @@ export async function frame() {
   ok(await plain.locator(".skip").getAttribute("href") === "#results" && await plain.locator("#results").count() === 1, "no skip link without JavaScript");
   await plain.locator(".menu summary").focus();
   for (const key of ["Enter", "Tab", "Enter"]) await plain.keyboard.press(key);
-  await plain.waitForURL("**/federation");
+  await plain.waitForURL("**/changes");
   await context.close();
 }

@@ -13,8 +13,7 @@ async function menuStaysOpen() {
   const { page, open, close } = await reader();
   await open("/help");
   const release = await hold(page, "**/v1/nodes?*");
-  await page.locator(".menu summary").click();
-  await page.locator(".menu a[data-section=federation]").click();
+  await page.locator("#top a[data-section=federation]").click();
   await page.locator(".menu summary").click();
   release();
   await loaded(page);

@@ -11,6 +11,7 @@ import { buying } from "./buying.mjs";
 import { datasetPage, datasets, frame, inWords, reuse, smallScreens } from "./datasets.mjs";
 import { copies, directions, entryAndProof, offers, proofFiles, signatures, states } from "./entries.mjs";
 import { contested, frozen, manyNodes } from "./feeds.mjs";
+import { changesInWords, earlierChanges, hiddenTitles, homeLine, keyHash, largeMap, pulses } from "./gossip.mjs";
 import { likeness } from "./likeness.mjs";
 import { compared, heard, inForcedColours, onPaper } from "./otherwise.mjs";
 import { machines } from "./machines.mjs";
@@ -132,8 +133,7 @@ async function others() {
   ok((await page.locator(".notice").allTextContents()).some((it) => it.includes("Le certificat de Knooppunt Maas BV expire le")), "a certificate ends in silence");
   await sound(page, "participant");
   await linked();
-  await page.locator(".menu summary").click();
-  await page.getByRole("link", { name: "Fédération" }).click();
+  await page.locator("#top").getByRole("link", { name: "Fédération" }).click();
   await page.locator("svg.map[role=img]").waitFor();
   ok(await page.locator("g.node").count() === 3 + 5 && await page.locator(".map path.link.good").count() === 2, "not three nodes and two links");
   ok(await page.locator("tbody tr").count() === 3, "nodes are not told as text");
@@ -163,9 +163,8 @@ function publish(hub, name) {
   fc(hub, "publish", file);
 }
 
-async function live(page, name) {
-  await page.locator(".change a", { hasText: `https://live.example/${name}` }).waitFor();
-}
+const changeOf = (page, name) => page.locator(".change", { has: page.locator(`a[href$="/${keyHash(`https://live.example/${name}`)}"]`) });
+const live = (page, name) => changeOf(page, name).waitFor();
 
 /* Someone on the way drops a change, tells another in other words, and changes the bytes of a third. */
 async function meddled() {
@@ -180,7 +179,7 @@ async function meddled() {
     await route.fulfill({ response: answer, json: body });
   });
   await open("/changes");
-  const mark = (name) => page.locator(".change", { hasText: `https://live.example/${name}` }).locator(".badge").innerText();
+  const mark = (name) => changeOf(page, name).locator(".check .badge").innerText();
   await page.locator(".change .badge.bad").nth(1).waitFor();
   assert.deepEqual([await mark("a"), await mark("c"), await mark("other"), await mark("e")], ["Checked", "Changes missing", "Not valid", "Not valid"]);
   await close();
@@ -192,14 +191,14 @@ async function changes() {
   await page.getByText("Live", { exact: true }).waitFor();
   publish("de", "one");
   await live(page, "one");
-  await page.locator(".change", { hasText: "https://live.example/one" }).locator(".badge.good", { hasText: "Checked" }).waitFor();
+  await changeOf(page, "one").locator(".badge.good", { hasText: "Checked" }).waitFor();
   await page.getByRole("button", { name: "Pause" }).press("Enter");
   publish("de", "two");
   await page.getByText("1 waiting").waitFor();
-  ok(!(await page.getByText("https://live.example/two").count()), "paused, and it shows");
+  ok(!(await changeOf(page, "two").count()), "paused, and it shows");
   await page.getByRole("button", { name: "Resume" }).press("Enter");
   await live(page, "two");
-  await page.locator(".change", { hasText: "https://live.example/two" }).locator(".badge.good", { hasText: "Checked" }).waitFor();
+  await changeOf(page, "two").locator(".badge.good", { hasText: "Checked" }).waitFor();
   await sound(page, "changes");
   await meddled();
 
@@ -223,7 +222,7 @@ async function changes() {
     await page.getByText("Live", { exact: true }).waitFor();
     publish("de", "three");
     await live(page, "three");
-    await page.getByRole("link", { name: "https://live.example/three" }).click();
+    await changeOf(page, "three").getByRole("link", { name: "Live & Co" }).click();
     await page.getByRole("heading", { name: "<x onerror=alert(1)> Live & Co" }).waitFor(); /* what is no tag of HTML stays */
     ok(await page.locator("main img, main b, main script").count() === 0, "a document's text became markup");
     await close([/ERR_CONNECTION_REFUSED|ERR_INCOMPLETE_CHUNKED|ERR_EMPTY_RESPONSE|ERR_CONNECTION_RESET|ERR_NETWORK|Failed to load resource/]);
@@ -339,7 +338,7 @@ async function tongues() {
 
 try {
   const only = process.env.ONLY?.split(",");
-  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, reuse, smallScreens, frame, others, tongues, likeness, purchasing, attestations, machines, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
+  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, reuse, smallScreens, frame, others, tongues, likeness, purchasing, attestations, machines, manyNodes, homeLine, largeMap, changesInWords, pulses, hiddenTitles, earlierChanges, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
   console.log(`${checked()} checks of the page`);
 } catch (error) {
   for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("main").innerText()).slice(0, 500));
