@@ -31,8 +31,15 @@ async function openChanges(at = "/changes", options = {}) {
 
 export async function homeLine() {
   await linked();
+  const address = path.join(scratch, "gossip-address.json"); /* which the search page does not list */
+  writeFileSync(address, JSON.stringify({ "@context": "https://schema.org", "@id": keyOf("address"), "@type": "PostalAddress", addressCountry: "FR" }));
+  fc("fr", "publish", address, "--quiet");
+  const { public_entries: count } = await api("/v1/status");
+  ok((await api("/v1/search?supporting=false&limit=0")).total < count, "no entry is left out of searches");
   const { page, open, close } = await reader();
   await open("/");
+  await page.getByText(`${count} entries in the catalogue`).waitFor();
+  await page.locator("footer").getByText(`${count} entries on this node`).waitFor();
   await page.getByRole("link", { name: "This node is run by Hub Loire SAS. Nodes in the federation: 3. Neighbours in sync: 2 of 2." }).click();
   await page.waitForURL("**/federation");
   await page.getByText("Lines show only this node's own links").waitFor();

@@ -5,7 +5,7 @@ import { t } from "./i18n.js";
 
 function routineSwitch(changes) {
   const box = h("input", { type: "checkbox", on: { change: () => changes.list.classList.toggle("all", box.checked) } });
-  return h("label", { class: "row small end" }, box, t("changes.routine"));
+  return h("label", { class: "row small end switch" }, box, t("changes.routine"));
 }
 
 function earlierButton(changes) {

@@ -14,7 +14,7 @@ import { also, note } from "./search_told.js";
 import { takeAlong } from "./take_along.js";
 import { empty, fault } from "./states.js";
 import { verdictNote } from "./verdict_view.js";
-import { whoseNode } from "./whose_node.js";
+import { catalogueSize, whoseNode } from "./whose_node.js";
 
 const TYPING_MS = 160; /* of silence before a letter is searched with */
 const QUIET_MS = 600; /* without a new result until it is read out */
@@ -203,8 +203,8 @@ class Search {
     replace(this.results, this.cards(page));
     [...this.results.querySelectorAll("h2 a")].find((link) => link.href === focusedHit)?.focus({ preventScroll: true });
     const near = page.total === 0 && page.hits.length > 0; /* "0 found" above a list would be no help */
-    const told = near ? t("search.nearest") : t(nothing ? "search.all" : page.at_most ? "search.at_most" : "search.found", { n: page.total });
-    replace(this.count, h("strong", {}, told));
+    const told = near ? t("search.nearest") : t(page.at_most ? "search.at_most" : "search.found", { n: page.total });
+    replace(this.count, nothing ? catalogueSize(page.total) : h("strong", {}, told));
     replace(this.note, note(page, this.asked.text));
     replace(this.also, verdictNote(page), attestationNotes(page), also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded),
       suggestedFilters(page, (field, value) => this.toggle(field, value, true)),
