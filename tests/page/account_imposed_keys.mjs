@@ -82,7 +82,7 @@ test("the list, the participant and its entry have the mark", () => assertMarked
 
 test("the Changes page marks that certificate alone", async () => {
   assert.match(await drawn(reader, "/changes"), MEANING);
-  assert.equal(await reader.locator(".change", { hasText: MARK }).count(), 1);
+  assert.equal(await reader.locator(".change[data-decision]", { hasText: MARK }).count(), 1);
   await f.axe(reader, "imposed-changes");
 });
 

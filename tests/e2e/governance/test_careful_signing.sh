@@ -28,6 +28,7 @@ fc impostor apply --name "Operator of impostor" --country FR --url https://impos
 curl -sf -o /dev/null --data-binary @impostor.app "$(page hub)/v1/applications"
 id=$(item)
 fc hub review --only "$id" --decline "it never applied" --key ./carla.key >/dev/null 2>&1
+# shellcheck disable=SC2154 # set by the sourced file
 expect 3 fc hub review --yes "${first_governors[@]}" >out 2>&1
 said "another governor has declined it"
 expect 4 member hub impostor .name

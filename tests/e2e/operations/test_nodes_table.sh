@@ -2,7 +2,7 @@
 # `fedcat nodes` prints a table on a terminal, and the released lines to a script.
 . "$(dirname "$0")/../lib.sh"
 tests=$(realpath "$(dirname "$0")/..")
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 
 table() { python3 "$tests/type_at_prompts.py" "" "$FEDCAT" nodes --home hub >out; }
 shows() {

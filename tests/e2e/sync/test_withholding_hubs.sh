@@ -5,7 +5,8 @@
 
 colluders=(c1 c2 c3 c4 c5 c6)
 providers=(p1 p2 p3 p4 p5)
-PROGRAM[honest]=${RELEASED:-$FEDCAT}
+declare -A PROGRAM=([honest]=${RELEASED:-$FEDCAT})
+# shellcheck disable=SC2034 # lib.sh reads it
 for node in "${colluders[@]}"; do PROGRAM[$node]=$WITHHOLDING_HUB; done
 found c1 honest "${colluders[@]:1}" "${providers[@]}"
 for node in honest "${colluders[@]:1}"; do start "$node"; done
