@@ -202,6 +202,7 @@ fc_add_test(robustness_1e6be05_passes ${robustness} LABELS nightly history COST 
 set_tests_properties(robustness_1e6be05_passes PROPERTIES FIXTURES_REQUIRED 1e6be05)
 
 add_subdirectory(release)
+add_subdirectory(counterparts)
 
 # The manual: its website, and the commands of each role's first page.
 fc_add_test(manual_site COMMAND ${here}/manual/site PACKAGES site)

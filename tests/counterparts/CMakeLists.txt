@@ -1,0 +1,16 @@
+# Each folder runs fedcat against another project's real program. See lib.sh.
+file(GLOB scripts CONFIGURE_DEPENDS */run)
+foreach(script ${scripts})
+    cmake_path(GET script PARENT_PATH folder)
+    cmake_path(GET folder FILENAME name)
+    file(STRINGS ${script} required REGEX "^require ")
+    string(REGEX MATCHALL "[a-z0-9_-]+" sections "${required}")
+    list(REMOVE_ITEM sections require)
+    if(EXISTS ${folder}/pom.xml)
+        list(APPEND sections maven)
+    else()
+        list(APPEND sections venv)
+    endif()
+    fc_add_test(counterpart_${name} COMMAND bash ${script} LABELS nightly NEEDS fedcat
+                PACKAGES ${sections} COST 100)
+endforeach()
