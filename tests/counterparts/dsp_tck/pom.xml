@@ -1,0 +1,35 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>fedcat.counterparts</groupId>
+  <artifactId>dsp-tck</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <dependencies>
+    <dependency>
+      <groupId>org.eclipse.dataspacetck.dsp</groupId>
+      <artifactId>tck-runtime</artifactId>
+      <version>1.0.0-RC6</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.dataspacetck.dsp</groupId>
+      <artifactId>dsp-catalog</artifactId>
+      <version>1.0.0-RC6</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.dataspacetck.dsp</groupId>
+      <artifactId>dsp-metadata</artifactId>
+      <version>1.0.0-RC6</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.dataspacetck.dsp</groupId>
+      <artifactId>dsp-system</artifactId>
+      <version>1.0.0-RC6</version>
+    </dependency>
+    <!-- The jar of okhttp itself is empty. Only Gradle finds this one without being told. -->
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp-jvm</artifactId>
+      <version>5.3.0</version>
+    </dependency>
+  </dependencies>
+</project>
