@@ -34,13 +34,16 @@ enum {
 static const char *const conventional_paths[] = {".well-known/dspace-version", NULL};
 static const char well_known[] = "/.well-known/dspace-version";
 
-/* Supported versions, newest first. */
+/* Supported versions, newest first. The exception is "2024/1", EDC's name for 2024-1. It is the
+ * last resort, because its endpoint is part of the datasets' keys: a connector that also lists 0.8
+ * has always been read with that, and its entries would all get new keys. */
 static const struct version {
     const char *name, *context, *prefix; /* `prefix` precedes the protocol's terms */
 } versions[] = {
     {"2025-1", "[\"https://w3id.org/dspace/2025/1/context.jsonld\"]", ""},
     {"2024-1", "\"https://w3id.org/dspace/2024/1/context.json\"", "dspace:"},
     {"0.8", "{\"dspace\":\"https://w3id.org/dspace/v0.8/\"}", "dspace:"},
+    {"2024/1", "\"https://w3id.org/dspace/2024/1/context.json\"", "dspace:"},
 };
 
 enum { VERSIONS = sizeof versions / sizeof versions[0] };

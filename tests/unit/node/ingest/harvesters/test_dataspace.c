@@ -56,6 +56,11 @@ static void versions_lead_to_requests(void **state)
          ROOT "/catalog/request#0.8,0,0,\n"},
         {ROOT, VERSIONS(VERSION("2024-01", "/2024-1")),
          ROOT "/2024-1/catalog/request#2024-1,0,0,\n"},
+        /* EDC's name for 2024-1, which is used only if there is nothing else */
+        {ROOT, VERSIONS(VERSION("2024/1", "/2024/1")),
+         ROOT "/2024/1/catalog/request#2024/1,0,0,\n"},
+        {ROOT, VERSIONS(VERSION("2024/1", "/2024/1") "," VERSION("v0.8", "/")),
+         ROOT "/catalog/request#0.8,0,0,\n"},
         {ROOT, VERSIONS(VERSION("2099-1", "/2099-1")), ""},
     };
     (void)state;
