@@ -76,6 +76,7 @@ def dataset(asset, address):
         ]
     }
     offers = [offer("members", asset, member), offer("others", asset, purpose)]
+    offers[1]["prohibition"] = [{"action": f"odrl:{it}"} for it in ("sell", "archive", "modify")]
     return {
         "@id": asset,
         "@type": "Dataset",
@@ -161,7 +162,7 @@ class Connector(BaseHTTPRequestHandler):
         else:
             versions = [
                 {"version": name, "path": path, "binding": "HTTPS"}
-                for name, path in (("v0.8", "/"), ("2025-1", "/2025-1"))
+                for name, path in (("v0.8", "/"), ("2025-1", "/2025-1"), ("2024/1", "/2024/1"))
             ]
             self.answer(200, {"protocolVersions": versions})
 

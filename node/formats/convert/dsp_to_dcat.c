@@ -106,6 +106,9 @@ static bool is_legacy_endpoint(const char *property)
            strcmp(property, legacy_endpoint_names[1]) == 0;
 }
 
+static void put_ordered(struct reader *reader, struct fc_json *json, const char *name,
+                        const struct fc_json_value *array);
+
 /* Writes a node's type and properties, but not its id. A legacy name for the endpoint URL is
  * replaced with the standard one. */
 static void put_members(struct reader *reader, struct fc_json *json,
@@ -117,6 +120,8 @@ static void put_members(struct reader *reader, struct fc_json *json,
     for (const char *name; (name = fc_json_next(node, &cursor, &value));)
         if (strcmp(name, "@type") == 0)
             put_literal(reader, json, name, value);
+        else if (fc_dsp_upstream_is_ordered(name) && fc_dsp_item_count(value) > 1)
+            put_ordered(reader, json, name, value);
         else if (name[0] != '@' && !is_legacy_endpoint(name))
             put_value(reader, json, name, value, role_of(name));
     if (endpoint && !fc_json_get(node, FC_DCAT "endpointURL"))
@@ -131,9 +136,11 @@ static const char *stable_id(const char *id, enum role role)
     return role == SERVICE && id && !fc_dsp_upstream_is_key(id) ? NULL : id;
 }
 
+static const size_t no_position = SIZE_MAX;
+
 /* Each node gets a separate writer, so that the depth is not limited. */
 static void put_node(struct reader *reader, struct fc_json *json, const char *name,
-                     const struct fc_json_value *node, enum role role)
+                     const struct fc_json_value *node, enum role role, size_t position)
 {
     struct fc_json *writer = fc_json_create();
     struct fc_buf text = {0};
@@ -142,12 +149,31 @@ static void put_node(struct reader *reader, struct fc_json *json, const char *na
     fc_json_object(writer, NULL);
     if (id)
         fc_json_text(writer, is_rdf_id ? "@id" : uid, id);
+    if (position != no_position)
+        fc_json_uint(writer, FC_DSP_UPSTREAM_POSITION, position);
     put_members(reader, writer, node);
     fc_json_end(writer);
     keep_first_error(reader, fc_json_write(writer, &text));
     fc_json_made(json, name, fc_buf_span(&text));
     fc_buf_finish(&text);
     fc_json_destroy(writer);
+}
+
+/* Writes several rules or constraints, each with its position (node/formats/dsp/upstream_ids.h).
+ * One that has an id gets none, because other policies may list it at other positions. */
+static void put_ordered(struct reader *reader, struct fc_json *json, const char *name,
+                        const struct fc_json_value *array)
+{
+    fc_json_array(json, name);
+    for (size_t i = 0; i < fc_json_count(array); i++) {
+        const struct fc_json_value *item = fc_json_at(array, i);
+        if (fc_json_kind(item) == FC_JSON_OBJECT && !fc_json_get(item, "@id") &&
+            !fc_json_get(item, "@value") && !fc_json_get(item, "@list"))
+            put_node(reader, json, NULL, item, OTHER_NODE, i);
+        else
+            put_value(reader, json, NULL, item, OTHER_NODE);
+    }
+    fc_json_end(json);
 }
 
 /* A service's description in the enclosing catalogues; NULL if only its id is known. */
@@ -172,7 +198,7 @@ static void put_reference(struct reader *reader, struct fc_json *json, const cha
 {
     const struct fc_json_value *service = role == SERVICE ? find_service(reader, id) : NULL;
     if (service) {
-        put_node(reader, json, name, service, role);
+        put_node(reader, json, name, service, role, no_position);
     } else if (role == TERM && !fc_iri_ok(id)) {
         fc_json_text(json, name, id);
     } else {
@@ -217,7 +243,7 @@ static void put_value(struct reader *reader, struct fc_json *json, const char *n
     } else if (is_reference(value)) {
         put_reference(reader, json, name, fc_json_get_text(value, "@id"), role);
     } else {
-        put_node(reader, json, name, value, role);
+        put_node(reader, json, name, value, role, no_position);
     }
 }
 

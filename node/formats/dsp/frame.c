@@ -17,11 +17,13 @@
 
 #include <string.h>
 
+#include "node/formats/dsp/upstream_ids.h"
 #include "node/formats/dsp/vocabulary.h"
 
 /* Related nodes are embedded only down to this depth, because the JSON output is limited to 16
  * levels and each node may take two. */
 enum { RELATED_DEPTH_MAX = 5 };
+enum { SORTED_MAX = 64 };        /* a policy with a longer list is not offered */
 enum { OPEN = 1, EMBEDDED = 2 }; /* a node is being embedded, or has been */
 
 const char fc_dsp_too_large[] = "it has more than 16,384 values";
@@ -414,12 +416,33 @@ static bool take_uid(struct framer *framer, struct fc_dsp_value *node,
     return false;
 }
 
+/* Puts harvested rules or constraints back into their connector's order. This insertion sort is
+ * stable, so values without a position stay in the document's order. */
+static void restore_order(struct fc_dsp_value **list)
+{
+    struct fc_dsp_value *rest = *list;
+    if (fc_dsp_count(rest) > SORTED_MAX)
+        return;
+    *list = NULL;
+    while (rest) {
+        struct fc_dsp_value *value = rest, **at = list;
+        const size_t position = fc_dsp_upstream_position(value->source);
+        rest = rest->next;
+        while (*at && fc_dsp_upstream_position((*at)->source) <= position)
+            at = &(*at)->next;
+        value->next = *at;
+        *at = value;
+    }
+}
+
 static void frame_property(struct framer *framer, struct fc_dsp_value *node,
                            const struct fc_stmt_property *source_property)
 {
     const char *local = source_property->name.local;
     const char *iri = iri_of(framer, &source_property->name);
     if (take_uid(framer, node, source_property))
+        return;
+    if (framer->in_policy && iri && strcmp(iri, FC_DSP_UPSTREAM_POSITION) == 0)
         return;
     /* Drop an undefined property, and record that unless it is harmless. Outside policies, the
      * protocol's own terms are kept without an IRI. */
@@ -437,6 +460,8 @@ static void frame_property(struct framer *framer, struct fc_dsp_value *node,
         framer->in_policy = was_in_policy || fc_dsp_is_policy(local);
         frame_values(framer, source_property->values, role, node, &property->values);
         framer->in_policy = was_in_policy;
+        if (was_in_policy && iri && fc_dsp_upstream_is_ordered(iri))
+            restore_order(&property->values);
     }
 }
 

@@ -14,9 +14,15 @@ const expand = async (dataset, context) =>
 
 const DCAT = "http://www.w3.org/ns/dcat#",
     POLICY = "http://www.w3.org/ns/odrl/2/hasPolicy";
-// In one order, without empty lists, and without the ids that the connector makes up for services.
+// EDC ends a negotiation if the agreement has these in another order than the offer.
+const ORDERED = /\/odrl\/2\/(permission|prohibition|obligation|duty|constraint|and|or|xone)$/;
+// The rest in one order, without empty lists, and without the ids that the connector makes up for
+// services.
 const settle = (value, key) => {
-    if (Array.isArray(value)) return value.map((v) => settle(v, key)).sort(byText);
+    if (Array.isArray(value)) {
+        const items = value.map((v) => settle(v, key));
+        return ORDERED.test(key) ? items : items.sort(byText);
+    }
     if (typeof value !== "object") return value;
     const members = Object.entries(value)
         .filter(([, v]) => !(Array.isArray(v) && v.length === 0))
