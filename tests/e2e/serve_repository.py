@@ -15,6 +15,8 @@ invenio  inveniosoftware/invenio-oaiserver, views/server.py: validation_error, p
 pycsw    geopython/pycsw, pycsw/oaipmh.py, OAIPMH.response: the base URL has mode=oaipmh, and
          ListRecords needs metadataPrefix even with a token. Without this word a token must
          stand alone, as in pkp/pkp-lib (OJS), classes/oai/OAI.php, ListIdentifiers.
+         Also as pycsw 2.6: the last token is "0", deletions are not told, GetRecord is empty for
+         an unknown record, and oai_dc has the links and the box of a csw:Record.
 eprints  eprints/eprints3.4, cgi/oai2: ListMetadataFormats lists its export plugins; its "rdf"
          here uses no class of DCAT. Any set name passes %GRAMMAR.
 closed   the pages after the first are a web page with status 200.
@@ -33,6 +35,13 @@ from xml.sax.saxutils import escape
 FOLDER = Path(sys.argv[1])
 PAGE = 10
 SPACE = "http://www.openarchives.org/OAI/2.0/"
+CSW_TERMS = (
+    '<dct:references scheme="WWW:DOWNLOAD-1.0-http--download">https://repo.example/map.zip'
+    '</dct:references><dct:references scheme="WWW:LINK">https://repo.example/cited.csv'
+    '</dct:references><ows:BoundingBox xmlns:ows="http://www.opengis.net/ows"'
+    ' crs="urn:x-ogc:def:crs:EPSG:6.11:4326"><ows:LowerCorner>47.5 2.5</ows:LowerCorner>'
+    "<ows:UpperCorner>48.5 3.5</ows:UpperCorner></ows:BoundingBox>"
+)
 
 
 def read(name):
@@ -46,6 +55,7 @@ def metadata(name, title, form):
     if form == "oai_dc":
         return (
             f'<oai_dc:dc xmlns:oai_dc="{SPACE}oai_dc/"><dc:title xml:lang="en">{title}</dc:title>'
+            f"{CSW_TERMS if 'pycsw' in read('mode') else ''}"
             f"<dc:creator>Ada &amp; Co</dc:creator><dc:type>Dataset</dc:type>"
             f"<dc:identifier>https://repo.example/{name}</dc:identifier></oai_dc:dc>"
         )
@@ -92,7 +102,8 @@ def listed(query):
         return '<error code="noRecordsMatch"/>'
     end = int(offset) + PAGE
     text = "".join(record(*one, form) for one in records[int(offset):end])
-    token = f"{form}/{since}/{chosen}/{end}" if end < len(records) else ""
+    last_token = "0" if "pycsw" in read("mode") else ""
+    token = f"{form}/{since}/{chosen}/{end}" if end < len(records) else last_token
     return (f'<ListRecords>{text}<resumptionToken completeListSize="{len(records)}">{token}'
             "</resumptionToken></ListRecords>")
 
@@ -102,14 +113,14 @@ def single(query):
     for name, day, title in (line.split(" ", 2) for line in read("records")):
         if name == query["identifier"]:
             return f"<GetRecord>{record(name, day, title, query['metadataPrefix'])}</GetRecord>"
-    return '<error code="idDoesNotExist"/>'
+    return "<GetRecord/>" if "pycsw" in read("mode") else '<error code="idDoesNotExist"/>'
 
 
 def answer(query):
     """What a verb is answered with."""
     verb, forgets = query.get("verb"), "forgets" in read("mode")
     if verb == "Identify":
-        kept = "no" if forgets else "persistent"
+        kept = "no" if forgets or "pycsw" in read("mode") else "persistent"
         return ("<Identify><repositoryName>R</repositoryName>"
                 f"<deletedRecord>{kept}</deletedRecord></Identify>")
     if verb == "ListMetadataFormats":

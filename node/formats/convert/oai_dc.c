@@ -1,5 +1,6 @@
 #include "node/formats/convert/oai_dc.h"
 
+#include "node/formats/convert/iso/dublin_core.h"
 #include "node/formats/convert/xml_map/xml_map.h"
 #include "node/formats/convert/xml_map/xml_sniff.h"
 #include "node/formats/dsp/upstream_ids.h"
@@ -178,6 +179,22 @@ static void add_file(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 }
 
+/* pycsw lists a record's links as references, and gives the protocol of each as its scheme. */
+static void add_download(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    if (!strcasestr(fc_xml_text(node, "@scheme"), "download") || !fc_xml_is_url(node->text))
+        return;
+    struct fc_xml_subject file = fc_xml_child(subject, rule->property, FC_DCAT "Distribution");
+    const char *format = fc_xml_file_format(node->text);
+    const struct fc_code *code = format ? fc_code_find(FC_CODES_FORMAT, fc_span_str(format)) : NULL;
+    fc_xml_add_iri(map, &file, FC_DCAT "accessURL", node->text);
+    if (code) {
+        fc_xml_add_iri(map, &file, FC_DCAT "downloadURL", node->text);
+        fc_xml_add_iri(map, &file, FC_DCT "format", code->iri);
+    }
+}
+
 /* The number after a word: "northlimit=54.1;" in a DCMI Box, or "North 54.1,". */
 static const char *number_after(struct fc_xml_map *map, const char *text, const char *word)
 {
@@ -245,6 +262,8 @@ static const struct fc_xml_rule rules[] = {
     CALL("**/rights|license|accessRights", FC_DCT "rights", add_rights),
     CALL("**/coverage|spatial", FC_DCT "coverage", add_coverage),
     CALL("**/identifier", FC_DCAT "distribution", add_file),
+    CALL("**/references", FC_DCAT "distribution", add_download),
+    CALL("**/BoundingBox|WGS84BoundingBox", FC_DCT "spatial", fc_iso_map_corners),
     FC_XML_END};
 
 /* Adds the statements of one Dublin Core record under `key`. The record is a dcat:Dataset if any of

@@ -90,3 +90,16 @@ echo pycsw >"$SCRATCH/zen/mode"
 says '15 entries' "$FEDCAT" source check "$address/oai?verb=ListRecords&mode=oaipmh&metadataPrefix=oai_dc" --any-address
 echo eprints >"$SCRATCH/zen/mode"
 says '15 entries' "$FEDCAT" source check "$address/oai" --any-address
+
+# pycsw's Dublin Core has downloads and boxes. It cannot confirm a deletion, so that takes two harvests.
+repository geo pycsw
+for i in $(seq 12); do echo "oai:geo.example:$i 2024-05-01 Map $i"; done >"$SCRATCH/geo/records"
+stop solo
+fc solo source add "$address/oai?mode=oaipmh&metadataPrefix=oai_dc" --name geo --any-address >/dev/null 2>&1
+says '12 new' fc solo source run geo
+says 'POLYGON((2.5 47.5,3.5 47.5,3.5 48.5,' fc solo get oai:geo.example:7
+[ "$(jq -r '.["@graph"][]["dcat:downloadURL"] | values | .["@id"]' "$SCRATCH/out")" = https://repo.example/map.zip ] ||
+    fail "not the one download: $(cat "$SCRATCH/out")"
+sed -i 5d "$SCRATCH/geo/records"
+says '11 unchanged, 0 deleted' fc solo source run geo
+says '11 unchanged, 1 deleted' fc solo source run geo

@@ -1,4 +1,6 @@
 /* The mapping table for csw:Record, the Dublin Core form that every CSW offers. */
+#include "node/formats/convert/iso/dublin_core.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -43,8 +45,8 @@ static void add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
  * 2. GeoNetwork claims EPSG:4326, but writes "east south" and "west north". It is recognised by the
  * lower corner's first number being the larger.
  * 3. Otherwise, in EPSG:4326, each corner is "latitude longitude". */
-static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
-                    const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+void fc_iso_map_corners(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     char lower[2][40], upper[2][40];
     (void)rule;
@@ -84,5 +86,5 @@ const struct fc_xml_rule fc_iso_dublin_core_rules[] = {
     FC_ISO_CALL("language", FC_DCT "language", fc_iso_map_language),
     FC_ISO_CALL("license,accessRights,rights", FC_DCT "rights", add_rights),
     FC_ISO_CALL("URI|references", NULL, add_link),
-    FC_ISO_CALL("BoundingBox|WGS84BoundingBox", NULL, add_box),
+    FC_ISO_CALL("BoundingBox|WGS84BoundingBox", NULL, fc_iso_map_corners),
     FC_XML_END};
