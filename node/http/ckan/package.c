@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "node/http/ckan/category.h"
 #include "node/http/ckan/id.h"
@@ -196,6 +197,21 @@ static struct fc_ckan_id resource_id(const char *package_id, uint32_t number)
     return fc_ckan_id(NULL, fc_span_str(name));
 }
 
+/* Returns the media type that a distribution states, such as "text/csv", or NULL. */
+static const char *media_type_of(const struct fc_desc_distribution *distribution)
+{
+    static const char registry[] = "iana.org/assignments/media-types/";
+    const struct fc_stmt_value *value =
+        distribution->node ? fc_stmt_values_named(distribution->node, "mediaType") : NULL;
+    const char *text = fc_stmt_text(value);
+    if (!text)
+        return NULL;
+    const char *registered = strstr(text, registry);
+    if (registered)
+        return registered + strlen(registry);
+    return strchr(text, '/') && !fc_iri_ok(text) ? text : NULL;
+}
+
 static void write_resource(struct writer *writer, const char *key, uint32_t position)
 {
     const struct fc_desc_distribution *distribution = &writer->about->distributions[position];
@@ -213,6 +229,7 @@ static void write_resource(struct writer *writer, const char *key, uint32_t posi
     fc_json_text(json, "format",
                  distribution->formats.count ? code_or_name(distribution->formats.items, language)
                                              : "");
+    fc_json_text(json, "mimetype", media_type_of(distribution));
     fc_json_text(json, "resource_type", distribution->service ? "api" : NULL);
     fc_json_null(json, "url_type");
     if (distribution->bytes > 0)
@@ -275,6 +292,38 @@ static const char *first_iri(struct fc_desc_values values)
     return iri ? iri : code_or_name(values.items, NULL);
 }
 
+static void append_polygon(struct fc_buf *text, const struct fc_bbox *box, double west, double east)
+{
+    fc_buf_format(text, "[[[%.10g,%.10g],[%.10g,%.10g],[%.10g,%.10g],[%.10g,%.10g],[%.10g,%.10g]]]",
+                  west, box->south, east, box->south, east, box->north, west, box->north, west,
+                  box->south);
+}
+
+/* Writes a box as the extra "spatial", which is GeoJSON. A box across the antimeridian is cut there
+ * (RFC 7946, 3.1.9). */
+static void write_spatial_extra(struct writer *writer, const struct fc_bbox *box)
+{
+    struct fc_buf *text = &writer->text;
+    fc_buf_clear(text);
+    if (box->west > box->east) {
+        fc_buf_format(text, "{\"type\":\"MultiPolygon\",\"coordinates\":[");
+        append_polygon(text, box, box->west, 180);
+        fc_buf_format(text, ",");
+        append_polygon(text, box, -180, box->east);
+        fc_buf_format(text, "]}");
+    } else if (box->west < box->east || box->south < box->north) {
+        fc_buf_format(text, "{\"type\":\"Polygon\",\"coordinates\":");
+        append_polygon(text, box, box->west, box->east);
+        fc_buf_format(text, "}");
+    } else {
+        fc_buf_format(text, "{\"type\":\"Point\",\"coordinates\":[%.10g,%.10g]}", box->west,
+                      box->south);
+    }
+    if (text->failed)
+        writer->err = FC_E_NOMEM;
+    fc_ckan_extra_write(writer->json, "spatial", fc_buf_span(text));
+}
+
 /* The names are those of CKAN's DCAT extension. */
 static void write_extras(struct writer *writer, const char *base)
 {
@@ -282,6 +331,7 @@ static void write_extras(struct writer *writer, const char *base)
     const struct fc_desc_agent *publisher =
         about->publisher.iri || about->publisher.names.count ? &about->publisher : &about->provider;
     const struct fc_desc_agent *contact = about->contacts.count ? about->contacts.items : NULL;
+    const struct fc_desc_value *place = about->places.count ? about->places.items : NULL;
     const char *const texts[][2] = {
         {"identifier", about->identifiers.count ? about->identifiers.items[0] : NULL},
         {"issued", about->issued},
@@ -292,7 +342,9 @@ static void write_extras(struct writer *writer, const char *base)
         {"contact_email", contact ? contact->email : NULL},
         {"frequency", first_iri(about->frequencies)},
         {"access_rights", first_iri(about->access_rights)},
-        {"spatial_uri", about->places.count ? about->places.items[0].iri : NULL},
+        {"spatial_uri", place ? place->iri : NULL},
+        {"spatial_text",
+         place && !place->iri ? fc_desc_value_name(place, NULL, about->language) : NULL},
         {"temporal_start", about->period_count ? about->periods[0].start : NULL},
         {"temporal_end", about->period_count ? about->periods[0].end : NULL},
         {"fedcat_kind", about->kind},
@@ -302,6 +354,8 @@ static void write_extras(struct writer *writer, const char *base)
     fc_ckan_extra_write(writer->json, "uri", writer->entry.key);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
         fc_ckan_extra_write(writer->json, texts[i][0], fc_span_str(texts[i][1] ? texts[i][1] : ""));
+    if (about->bbox)
+        write_spatial_extra(writer, about->bbox);
     write_list_extra(writer, "language", about->languages);
     write_list_extra(writer, "theme", about->themes);
     write_list_extra(writer, "applicable_legislation", about->legislation);

@@ -103,6 +103,25 @@ tides "$low" --for partners
 [ "$(action resource_show "id=$first" .error.__type)" = "Not Found Error" ] || fail "a restricted one"
 [ "$(newest '.result.packages[0].title')" = Ferries ] || fail "a restricted package is listed"
 
+# The area and the media types, in the fields that CKAN and its extensions have for them
+buoys() { # GEOMETRY FILTER
+    echo '{"@id":"urn:buoys","@type":"dcat:Dataset","dct:title":"Buoys",
+        "dct:spatial":{"skos:prefLabel":"The bay","dcat:bbox":"'"$1"'"},"dcat:distribution":[
+        {"dcat:accessURL":"https://port.example/a","dcat:mediaType":"text/csv"},
+        {"dcat:accessURL":"https://port.example/b"},
+        {"dcat:accessURL":"https://port.example/c",
+         "dcat:mediaType":{"@id":"https://www.iana.org/assignments/media-types/image/png"}}]}' |
+        fc solo publish - >/dev/null 2>&1
+    newest ".result.packages[0] | .extras |= from_entries | $2 | tojson"
+}
+[ "$(buoys 'POINT(1 2)' '[.resources | sort_by(.url)[].mimetype]')" = '["text/csv",null,"image/png"]' ]
+[ "$(buoys 'POINT(1 2)' .extras.spatial_text)" = '"The bay"' ]
+shape='.extras.spatial | fromjson | [.type, .coordinates]'
+[ "$(buoys 'POINT(1 2)' "$shape")" = '["Point",[1,2]]' ]
+[ "$(buoys 'LINESTRING(1 2,3.5 4)' "$shape")" = '["Polygon",[[[1,2],[3.5,2],[3.5,4],[1,4],[1,2]]]]' ]
+[ "$(buoys 'MULTIPOLYGON(((170 1,180 1,180 2,170 1)),((-180 1,-170 1,-170 2,-180 1)))' "$shape")" = \
+    '["MultiPolygon",[[[[170,1],[180,1],[180,2],[170,2],[170,1]]],[[[-180,1],[-170,1],[-170,2],[-180,2],[-180,1]]]]]' ]
+
 # A harvester that exceeds the rate limit is slowed down. One without access is told so.
 stop other
 sed -i 's/^  private: rule/  private: true/; s/rate_per_second: .*/rate_per_second: 3/' \
