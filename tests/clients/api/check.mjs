@@ -289,13 +289,15 @@ const asked = {
     [{ path: { id: url } }, 401]],
   xfscParticipantUsers: [[{ path: { id: url } }, 200], [{ path: { id: "urn:x" } }, 404]],
   rules: [[{}, 200]],
-  rulesFile: [[{ path: { name: "shapes.ttl" } }, 200], [{ path: { name: "other.ttl" } }, 404]],
+  rulesFile: [[{ path: { name: "shapes.ttl" } }, 200], [{ path: { name: "yearly.jsonld" } }, 200],
+    [{ path: { name: "other.ttl" } }, 404]],
   validate: [[{ body: file("docs/beds.json") }, 200], [{ body: untitled }, 200], [{ body: "{" }, 400], [{}, 400],
     [{ body: tooMuch(1 << 20) }, 413]],
   xfscValidate: [[sent({}, JSON.stringify({ assetIds: [iri("beds")], validateAgainstAllSchemas: true }), {}), 200],
     [sent({}, JSON.stringify({ assetIds: [iri("beds")], schemaIds: ["other.ttl"] }), {}), 404], [sent({}, "{}", {}), 400]],
   xfscSchemas: [[{}, 200]],
-  xfscSchema: [[{ path: { id: "shapes.ttl" } }, 200], [{ path: { id: "other.ttl" } }, 404]],
+  xfscSchema: [[{ path: { id: "shapes.ttl" } }, 200], [{ path: { id: "yearly.jsonld" } }, 200],
+    [{ path: { id: "other.ttl" } }, 404]],
   xfscLatestSchema: [[{ query: { type: "shape" } }, 200], [{ query: { type: "xml" } }, 404], [{}, 400]],
   xfscAddSchema: [[{ body: "x", headers: auth }, 403]],
   xfscReplaceSchema: [[{ path: { id: "shapes.ttl" }, body: "x", headers: auth }, 403]],
@@ -367,8 +369,9 @@ function check(path, method, answer, bytes) {
   const types = Object.keys(known.content ?? {});
   const fits = types.includes(type) ? type : types.includes("*/*") ? "*/*" : null;
   if (!fits) return faults.push(`${place}: ${type} is not in the description`);
-  if (!type.endsWith("json") || fits === "*/*") return;
+  if (!type.endsWith("json")) return;
   holds(place, "api", description, [path, method, status, fits], bytes);
+  if (fits === "*/*") return; // a stored file, whose members are not ours to name
   const unnamed = new Set(undeclared(description, [known.content[fits].schema], JSON.parse(bytes)));
   if (unnamed.size && path !== "/v1/records/{hash}") // a record's members depend on its type
     faults.push(`${place}: the schema does not name ${[...unnamed].join(", ")}`);
