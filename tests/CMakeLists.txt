@@ -238,6 +238,8 @@ fc_add_test(package_machines COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} $
 fc_add_test(package_first_release COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} dc251d5
             LABELS nightly history ${package} history)
 set_tests_properties(package package_machines package_first_release PROPERTIES RESOURCE_LOCK cpack)
+fc_add_test(package_arm64 COMMAND ${here}/package/arm64 LABELS nightly NEEDS fedcat
+            PACKAGES package TIMEOUT 14400 COST 900)
 # tests/run adds FEDCAT_BENCH when it runs these.
 fc_add_test(bench_peers COMMAND ${here}/bench/peers --offers 200 --rounds 2 --only floor,sqlite
             LABELS all NEEDS fedcat fedcat-pair fedcat-floor fedcat-bench fedcat-published fedcat-answers)
