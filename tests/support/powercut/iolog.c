@@ -283,7 +283,7 @@ int rename(const char *from, const char *to)
     char from_path[PATH_MAX], to_path[PATH_MAX];
     const char *from_name = name_of_path(from, from_path);
     const char *to_name = name_of_path(to, to_path);
-    int result = (int)syscall(SYS_rename, from, to);
+    int result = renameat(AT_FDCWD, from, AT_FDCWD, to);
     if (!result && from_name && to_name)
         add(IOLOG_RENAME, from_name)->to = copy_text(to_name);
     return result;
@@ -293,7 +293,7 @@ int unlink(const char *given)
 {
     char path[PATH_MAX];
     const char *name = name_of_path(given, path);
-    int result = (int)syscall(SYS_unlink, given);
+    int result = unlinkat(AT_FDCWD, given, 0);
     if (!result && name)
         add(IOLOG_UNLINK, name);
     return result;
