@@ -40,7 +40,7 @@ const route = (delivery) => [t("change.from", { name: delivery.name ?? delivery.
   delivery.delay_ms !== undefined && t("change.delay", { time: duration(delivery.delay_ms) })].filter(Boolean).join(" · ");
 
 /** @type {() => Promise<Map<string, { name: string }>>} */
-const namesIfKnown = () => Promise.resolve(participantNames()).catch(() => new Map());
+const namesIfKnown = () => Promise.resolve(participantNames()).then((names) => names ?? new Map(), () => new Map());
 
 /** @type {(type: string) => string} */
 const recordWords = (type) => known(`record.${type}`) ? t(`record.${type}`) : type;
