@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # What the tests with real counterparts share. Each test is a folder with a script `run`, which
 # begins like this:
 #     . "$(dirname "$0")/../lib.sh"
