@@ -253,7 +253,8 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
                                     problem.reason != FC_KEY_REASON_FEED_BEHIND;
         if (certificate)
             problem.name = certificate->certificate.name;
-        if (certificate && keys[i].current && is_exhausted(replica, &keys[i].owner, needs_recovery)) {
+        if (certificate && keys[i].current &&
+            is_exhausted(replica, &keys[i].owner, needs_recovery)) {
             problem.reason = FC_KEY_REASON_EXHAUSTED;
             problem.certificate = certificate->record.hash;
         }
