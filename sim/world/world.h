@@ -26,7 +26,7 @@ struct fc_world_observer {
                      const struct fc_arrival *head);
     /* A head was signed by the world: nobody else can sign. */
     void (*signed_head)(void *ctx, uint32_t owner, fc_version version, const struct fc_hash *hash);
-    /* A record was handed in at a node, which has stored it. */
+    /* A record was submitted to a node, which has stored it. */
     void (*handed_in)(void *ctx, uint32_t node, enum fc_record_type type,
                       const struct fc_hash *hash);
     /* A node has stored records from its peers. */
