@@ -48,8 +48,10 @@ export class Parameters {
       if (answer.status !== status) this.faults.push(`${method} ${path}: ${answer.status} instead of ${status}`);
       this.check(path, method, answer, bytes);
     }
-    if (!this.description.paths[path][method].responses[431])
-      this.faults.push(`${method} ${path} 431: not in the description`);
+    /* Only the liveness check is never refused for lack of memory, or because the node stops. */
+    for (const status of path === "/healthz" ? [431] : [431, 503])
+      if (!this.description.paths[path][method].responses[status])
+        this.faults.push(`${method} ${path} ${status}: not in the description`);
   }
 
   /** May change the catalogue. */
