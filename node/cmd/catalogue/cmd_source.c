@@ -50,7 +50,7 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"as", 0, "NAME", "Publish to the feed of keys/feed-NAME.key (default: the operator's)",
+    {"as", 0, "NAME", "Publish for this participant or feed key (default: the operator)",
      FC_TEXT(as)},
     {"every", 'e', "TIME", "Harvest interval (default: 1h)", FC_DURATION(every_ms)},
     {"name", 'n', "NAME", "Name of the source (default: derived from its URL)", FC_TEXT(name)},
@@ -373,19 +373,10 @@ static bool any_source_uses_key_name(const struct fc_home *home, const char *as)
     return found;
 }
 
-/* --as may give a participant's id or name instead of a key's name. This replaces it with the key's
- * name, because the sources of a feed are looked up by that.
- *
- * The value is left alone if another source already uses it. Two sources of one feed respect each
- * other's entries only if their `as` is spelt the same.
- *
- * A failure is only a warning, since the key may be created later. */
-static void resolve_key_name(struct fc_cli *cli, struct fc_source *source)
+/* Finds the name of the feed key of a participant, which is given by its id or name. */
+static bool find_key_name(struct fc_cli *cli, const char *id_or_name,
+                          char key_name[FC_HOME_NAME_BYTES_MAX + 1])
 {
-    if (!source->as[0] || fc_publisher_has_key(&cli->home, source->as) ||
-        any_source_uses_key_name(&cli->home, source->as))
-        return;
-
     struct fc_client *client = NULL;
     struct fc_hash id;
     struct fc_message_participant participant;
@@ -393,18 +384,41 @@ static void resolve_key_name(struct fc_cli *cli, struct fc_source *source)
     struct fc_feed_sources feed = {.count = 0};
     enum fc_err err = fc_client_open(cli, &client);
     if (err == FC_OK)
-        err = fc_client_find_participant(cli, client, source->as, &id);
+        err = fc_client_find_participant(cli, client, id_or_name, &id);
     if (err == FC_OK)
         err = fc_client_participant(client, &id, &participant);
     if (err == FC_OK)
         err = fc_message_certificate(&participant, &certificate);
     if (err == FC_OK)
         err = fc_feed_sources_read(&cli->home, &certificate.feed_key, false, &feed);
-    if (err == FC_OK && feed.key_name[0])
-        memcpy(source->as, feed.key_name, sizeof source->as);
+    const bool found = err == FC_OK && feed.key_name[0];
+    if (found)
+        memcpy(key_name, feed.key_name, FC_HOME_NAME_BYTES_MAX + 1);
     fc_feed_sources_finish(&feed);
     fc_client_close(client);
     cli->status = FC_EXIT_OK;
+    return found;
+}
+
+/* --as may give a participant's id or name instead of a key's name. This returns the key's name,
+ * which may be in `buffer`, because the sources of a feed are looked up by that.
+ *
+ * `as` is kept if another source already uses it. Two sources of one feed respect each other's
+ * entries only if their `as` is spelt the same. It is also kept if it names nothing, since the key
+ * may be created later. */
+static const char *resolve_key_name(struct fc_cli *cli, const char *as,
+                                    char buffer[FC_HOME_NAME_BYTES_MAX + 1])
+{
+    if (!as || fc_publisher_has_key(&cli->home, as) || any_source_uses_key_name(&cli->home, as))
+        return as;
+    if (find_key_name(cli, as, buffer))
+        return buffer;
+    if (fc_home_name_fits(as))
+        fc_cli_warn(cli,
+                    "the source's harvests will fail until keys/feed-%s.key exists; if that name "
+                    "is a mistake, remove the source and add it again",
+                    as);
+    return as;
 }
 
 /* Says so if the options for price lists do not suit the source. */
@@ -492,7 +506,6 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     if (!suit_list_options(cli, input, &source, discovery.mapping))
         return FC_EXIT_USAGE;
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
-    resolve_key_name(cli, &source);
     if (input->name) {
         snprintf(source.name, sizeof source.name, "%s", input->name);
     } else {
@@ -510,8 +523,12 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 
 /* Adds a source. If it exists already and a credential, an audience or a price list's settings are
  * given, changes those instead. */
-static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
+static enum fc_exit run_add(struct fc_cli *cli, const struct input *typed)
 {
+    char key_name[FC_HOME_NAME_BYTES_MAX + 1];
+    struct input resolved = *typed;
+    resolved.as = resolve_key_name(cli, typed->as, key_name);
+    const struct input *input = &resolved;
     struct fc_source known;
     enum fc_exit status = check_key(cli, input);
     if (status != FC_EXIT_OK)

@@ -182,6 +182,24 @@ class Sources(unittest.TestCase):
         settings = json.loads((HOME / "sources" / self.name / "source.json").read_text())
         self.assertEqual(settings["as"], url.removeprefix("https://"))
 
+    def test_as_legal_name(self):
+        """--as takes the same names as for publish, including one that no key could have."""
+        own, url = firms()[6]
+        name = get(f"/v1/participants/{own}")["name"]
+        self.assertIn(" ", name)
+        self.add(serve(self, self.respond).url + "/catalog.ttl", "--as", name)
+        settings = json.loads((HOME / "sources" / self.name / "source.json").read_text())
+        self.assertEqual(settings["as"], url.removeprefix("https://"))
+
+    def test_as_unknown(self):
+        """The key may be created later, so the source is added, but with a warning."""
+        url = serve(self, self.respond).url + "/catalog.ttl"
+        options = ["source", "add", url, "--name", self.name, "--any-address", "--as"]
+        self.assertEqual(fedcat(*options, "No Such Firm").returncode, 2)
+        added = fedcat(*options, "later")
+        self.assertEqual(added.returncode, 0, added.stdout)
+        self.assertIn("fail until keys/feed-later.key exists", added.stdout)
+
     def test_earlier(self):
         """A source of an earlier release goes on as before, with a warning."""
         url = serve(self, self.respond).url + "/catalog.ttl"
