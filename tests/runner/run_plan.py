@@ -65,7 +65,8 @@ class Run:
             raise UsageError(f"--without: no test has the label '{min(unknown)}'")
         chosen = selection.choose(build, registered)
         if not (chosen or selection.failed):
-            raise UsageError("the options leave no test to run")
+            raise UsageError("the options leave no test to run; "
+                             "a nightly test needs its full name, or --nightly")
         if not (selection.everything or selection.is_narrowed):
             with_all = lacking(registered, selection.without | {"nightly"})
             self.left_to_all = len(with_all) - len(chosen)
