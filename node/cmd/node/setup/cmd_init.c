@@ -100,10 +100,16 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
                fc_key_is_zero(shown[i].key) ? "not on this machine; no new key was created"
                                             : fc_hex_of(shown[i].key));
     }
-    fc_cli_note(cli, "\nNext:\n  fedcat join FILE            the federation's bootstrap or charter "
-                     "file\n  fedcat apply --help         ask its governors for admission\n  "
-                     "fedcat review CERTIFICATE   when they have signed\n  fedcat run\nOnce you "
-                     "are admitted, move keys/recovery-*.key off this machine.");
+    fc_cli_note(cli, "\nNext:\n"
+                     "  fedcat join FILE            the federation's bootstrap or charter file\n"
+                     "For a member's further node, then run this where the member's feed key is:\n"
+                     "  fedcat node add NODE-KEY    with the node_key above\n"
+                     "For a new member:\n"
+                     "  fedcat apply --help         ask the governors for admission\n"
+                     "  fedcat review CERTIFICATE   when they have signed\n"
+                     "  Once you are admitted, move keys/recovery-*.key off this machine.\n"
+                     "Finally:\n"
+                     "  fedcat run");
     return FC_EXIT_OK;
 }
 

@@ -41,8 +41,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_join_request *joi
                     boot->node_count == 1 ? "" : "s", boot->seed_count,
                     boot->seed_count == 1 ? "" : "s",
                     fc_client_node_runs(cli) ? "see fedcat status"
-                                             : "peers will accept this node once the governors "
-                                               "have admitted its operator (fedcat apply)");
+                                             : "peers will accept this node once a member has added it (fedcat node add), or the governors have admitted its operator (fedcat apply)");
     return FC_EXIT_OK;
 }
 
