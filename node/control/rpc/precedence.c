@@ -34,7 +34,7 @@ int fc_precedence_compare(const struct fc_precedence *a, const struct fc_precede
 static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
-    struct fc_holders *holders = ctx;
+    struct fc_precedence_list *holders = ctx;
     if (!fc_list_room(holders->list, holders->count, holders->cap))
         return FC_E_NOMEM;
     holders->list[holders->count++] = fc_precedence_of(holders->ledger, participant, entry->key);
@@ -46,8 +46,8 @@ static int compare_holders(const void *a, const void *b)
     return fc_precedence_compare(a, b);
 }
 
-enum fc_err fc_holders_add(struct fc_holders *holders, struct fc_replica *replica,
-                           const struct fc_hash *key_hash)
+enum fc_err fc_precedence_list_add(struct fc_precedence_list *holders, struct fc_replica *replica,
+                                   const struct fc_hash *key_hash)
 {
     enum fc_err err = fc_replica_holders(replica, key_hash, add_holder, holders);
     if (holders->count > 1)
@@ -60,9 +60,9 @@ enum fc_err fc_precedence_holders(struct fc_replica *replica, const struct fc_ha
                                                       const struct fc_entry *entry),
                                   void *ctx)
 {
-    struct fc_holders holders = {.ledger = fc_replica_ledger(replica)};
+    struct fc_precedence_list holders = {.ledger = fc_replica_ledger(replica)};
     struct fc_buf entry_buf = {0};
-    enum fc_err err = fc_holders_add(&holders, replica, key_hash);
+    enum fc_err err = fc_precedence_list_add(&holders, replica, key_hash);
     for (size_t i = 0; i < holders.count && err == FC_OK; i++) {
         const struct fc_hash *participant = &holders.list[i].participant;
         struct fc_entry entry;

@@ -23,7 +23,7 @@ struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
 int fc_precedence_compare(const struct fc_precedence *a, const struct fc_precedence *b);
 
 /* The participants that publish one key. Set `ledger` and zero the rest. */
-struct fc_holders {
+struct fc_precedence_list {
     const struct fc_ledger *ledger;
     struct fc_precedence *list; /* in order of precedence; the caller frees it */
     size_t count, cap;
@@ -31,8 +31,9 @@ struct fc_holders {
 
 /* Adds the participants that have this key in `replica`. Returns FC_E_NOMEM or the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_holders_add(struct fc_holders *holders, struct fc_replica *replica,
-                                       const struct fc_hash *key_hash);
+FC_MUST_USE enum fc_err fc_precedence_list_add(struct fc_precedence_list *holders,
+                                               struct fc_replica *replica,
+                                               const struct fc_hash *key_hash);
 
 /* Calls `each` for every participant that has an entry with this key, in order of precedence.
  * Returns FC_E_NOMEM, the store's errors, or the first error of `each`. */

@@ -80,7 +80,7 @@ void fc_page_machine(struct fc_html_page *page, const struct fc_query_hit *hit,
     fc_page_hit_badges(page, hit, warnings);
     fc_page_card_certificates(page, &rows->rows);
     for (uint32_t i = 0; i < rows->rows.count; i++) {
-        const struct fc_row *row = &rows->rows.list[i];
+        const struct fc_fact_row *row = &rows->rows.list[i];
         const bool is_shown =
             strcmp(row->name, "jurisdiction") == 0 || strcmp(row->name, "origin") == 0;
         for (uint32_t k = 0; is_shown && k < row->card.count; k++)

@@ -63,7 +63,7 @@ static void put_certificate(const struct fc_html_page *page, const struct fc_row
     fc_markup(out, NULL, "</div>");
 }
 
-static void put_items(const struct fc_html_page *page, const struct fc_row *row,
+static void put_items(const struct fc_html_page *page, const struct fc_fact_row *row,
                       const char *separator, struct fc_buf *out)
 {
     const size_t start = out->len;
@@ -163,7 +163,7 @@ static void put_section(struct definition_list *list, const struct fc_fact_rows 
                         enum fc_row_section section)
 {
     for (uint32_t i = 0; i < rows->count; i++) {
-        const struct fc_row *row = &rows->list[i];
+        const struct fc_fact_row *row = &rows->list[i];
         if (row->section != section)
             continue;
         put_items(list->page, row,

@@ -131,7 +131,7 @@ static void put_card_rows(struct fc_html_page *page, const struct fc_fact_rows *
                           bool about_cost)
 {
     for (uint32_t i = 0; i < rows->count; i++) {
-        const struct fc_row *row = &rows->list[i];
+        const struct fc_fact_row *row = &rows->list[i];
         const bool is_cost = strcmp(row->name, "price") == 0 || strcmp(row->name, "monthly") == 0;
         for (uint32_t k = 0; is_cost == about_cost && k < row->card.count; k++)
             fc_markup(&page->main, NULL, is_cost ? "<p class=\"cost\">%s</p>" : "<span>%s</span> ",

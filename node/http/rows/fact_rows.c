@@ -471,8 +471,8 @@ static const void *move_to_arena(struct fc_row_builder *builder, struct fc_buf *
 
 /* Completes `row` with the items that were added to the builder, and appends it to `list`. A row
  * without items is dropped. The builder is left empty for the next row. */
-static void end_row(struct fc_row_builder *builder, struct fc_row row, struct fc_row *list,
-                    uint32_t *count)
+static void end_row(struct fc_row_builder *builder, struct fc_fact_row row,
+                    struct fc_fact_row *list, uint32_t *count)
 {
     row.count = (uint32_t)(builder->items.len / sizeof *row.items);
     row.card.count = (uint32_t)(builder->card.len / sizeof *row.card.items);
@@ -488,7 +488,7 @@ static void end_row(struct fc_row_builder *builder, struct fc_row row, struct fc
 }
 
 static void add_row(struct fc_row_builder *builder, const struct definition *definition,
-                    enum fc_row_section section, struct fc_row *list, uint32_t *count)
+                    enum fc_row_section section, struct fc_fact_row *list, uint32_t *count)
 {
     const char *base = (const char *)builder->description;
     if (definition->fill) {
@@ -501,11 +501,11 @@ static void add_row(struct fc_row_builder *builder, const struct definition *def
         add_values(builder, *values, definition->form, definition->prefix);
     }
     end_row(builder,
-            (struct fc_row){.name = definition->name,
-                            .section = section,
-                            .layout = definition->layout,
-                            .compared = !definition->not_compared,
-                            .command_label = definition->command_label},
+            (struct fc_fact_row){.name = definition->name,
+                                 .section = section,
+                                 .layout = definition->layout,
+                                 .compared = !definition->not_compared,
+                                 .command_label = definition->command_label},
             list, count);
 }
 
@@ -527,7 +527,7 @@ static enum fc_err build_rows(const struct fc_description *description, const st
                                      .feed = feed,
                                      .reader = reader,
                                      .arena = &out->arena};
-    struct fc_row *list =
+    struct fc_fact_row *list =
         fc_arena_alloc(&out->arena, (DEFINITION_COUNT + FC_ATTRIBUTES) * sizeof *list);
     const char *const *keys = key_fact_names(description);
     if (!list)
@@ -544,7 +544,7 @@ static enum fc_err build_rows(const struct fc_description *description, const st
         const char *name = fc_attributes[i].name;
         fc_row_attribute(&builder, (enum fc_attribute)i);
         end_row(&builder,
-                (struct fc_row){
+                (struct fc_fact_row){
                     .name = name, .section = FC_ROW_KEY, .compared = true, .command_label = name},
                 list, &out->count);
     }
@@ -586,14 +586,14 @@ enum fc_err fc_fact_rows_of_participant(struct fc_attestations attestations,
     *out = (struct fc_fact_rows){0};
     struct fc_row_builder builder = {
         .description = &description, .reader = reader, .arena = &out->arena};
-    struct fc_row *list = fc_arena_alloc(&out->arena, sizeof *list);
+    struct fc_fact_row *list = fc_arena_alloc(&out->arena, sizeof *list);
     if (!list)
         return FC_E_NOMEM;
     out->list = list;
     fc_row_provider_attestations(&builder);
     fc_row_invalid_attestations(&builder);
     fc_buf_clear(&builder.card_items);
-    end_row(&builder, (struct fc_row){.name = "labels"}, list, &out->count);
+    end_row(&builder, (struct fc_fact_row){.name = "labels"}, list, &out->count);
     return finish_building(&builder);
 }
 
@@ -603,24 +603,25 @@ enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file, const 
     enum { FILE_ROWS = 5 };
     *out = (struct fc_fact_rows){0};
     struct fc_row_builder builder = {.language = language, .reader = reader, .arena = &out->arena};
-    struct fc_row *list = fc_arena_alloc(&out->arena, FILE_ROWS * sizeof *list);
+    struct fc_fact_row *list = fc_arena_alloc(&out->arena, FILE_ROWS * sizeof *list);
     if (!list)
         return FC_E_NOMEM;
     out->list = list;
 
     add_lifecycle(&builder, file->lifecycle);
-    end_row(&builder, (struct fc_row){.name = "lifecycle"}, list, &out->count);
+    end_row(&builder, (struct fc_fact_row){.name = "lifecycle"}, list, &out->count);
     add_values(&builder, file->formats, FC_VALUE_FORMAT, NULL);
-    end_row(&builder, (struct fc_row){.name = "formats", .layout = FC_ROW_TAGS}, list, &out->count);
+    end_row(&builder, (struct fc_fact_row){.name = "formats", .layout = FC_ROW_TAGS}, list,
+            &out->count);
     add_values(&builder, file->licenses, FC_VALUE_LINK, "license");
-    end_row(&builder, (struct fc_row){.name = "license"}, list, &out->count);
+    end_row(&builder, (struct fc_fact_row){.name = "license"}, list, &out->count);
     fc_row_policies(&builder, file->policies);
-    end_row(&builder, (struct fc_row){.name = "conditions"}, list, &out->count);
+    end_row(&builder, (struct fc_fact_row){.name = "conditions"}, list, &out->count);
     if (file->modified)
         fc_row_add_text(&builder,
                         fc_row_format_message(&builder, "card.modified",
                                               fc_row_format_date(&builder, file->modified)));
-    end_row(&builder, (struct fc_row){.name = "modified"}, list, &out->count);
+    end_row(&builder, (struct fc_fact_row){.name = "modified"}, list, &out->count);
     return finish_building(&builder);
 }
 

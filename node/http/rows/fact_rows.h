@@ -66,7 +66,7 @@ enum fc_row_section {
 /* How a row's items are laid out: one per line, separated by commas, as tags, or as code. */
 enum fc_row_layout { FC_ROW_LINES, FC_ROW_LIST, FC_ROW_TAGS, FC_ROW_CODES };
 
-struct fc_row {
+struct fc_fact_row {
     const char *name, *label; /* an identifier, and its translation */
     enum fc_row_section section;
     enum fc_row_layout layout;
@@ -86,7 +86,7 @@ struct fc_row {
 };
 
 struct fc_fact_rows { /* in the order in which they are shown; none is empty */
-    const struct fc_row *list;
+    const struct fc_fact_row *list;
     uint32_t count;
     /* With `for_card`: a service's cells in the table of machines. */
     struct fc_row_item cells[FC_MACHINE_COLUMNS];
@@ -123,7 +123,7 @@ void fc_fact_rows_finish(struct fc_fact_rows *rows);
 /* Whether the web page shows the item or the row. It does not if there are only `codes`, which are
  * for the command line. */
 bool fc_row_item_is_visible(const struct fc_row_item *item);
-bool fc_row_is_visible(const struct fc_row *row);
+bool fc_row_is_visible(const struct fc_fact_row *row);
 
 /* Writes the member "rows", as the schema "Row" of openapi.json, and "cells" if there are any. */
 void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows);

@@ -16,7 +16,7 @@ bool fc_row_item_is_visible(const struct fc_row_item *item)
     return item->text || item->note || item->warning;
 }
 
-bool fc_row_is_visible(const struct fc_row *row)
+bool fc_row_is_visible(const struct fc_fact_row *row)
 {
     for (uint32_t i = 0; i < row->count; i++)
         if (fc_row_item_is_visible(&row->items[i]))
@@ -52,7 +52,7 @@ static void put_item(struct fc_json *json, const char *key, const struct fc_row_
     fc_json_end(json);
 }
 
-static void put_row(struct fc_json *json, const struct fc_row *row)
+static void put_row(struct fc_json *json, const struct fc_fact_row *row)
 {
     static const char *const sections[] = {"key", "details", "party", "access"};
     static const char *const layouts[] = {"lines", "list", "tags", "codes"};
@@ -129,7 +129,7 @@ static void print_line(FILE *out, const char **label, const char *const *texts, 
     (void)fputc('\n', out);
 }
 
-static void print_row(const struct fc_row *row, FILE *out)
+static void print_row(const struct fc_fact_row *row, FILE *out)
 {
     const char *label = row->command_label;
     for (uint32_t i = 0; i < row->count; i++) {
@@ -148,7 +148,7 @@ static void print_row(const struct fc_row *row, FILE *out)
         print_line(out, &label, &row->basis, 1);
 }
 
-static void print_warnings(const struct fc_row *row, FILE *out)
+static void print_warnings(const struct fc_fact_row *row, FILE *out)
 {
     for (uint32_t i = 0; i < row->count; i++) {
         const char *const texts[] = {row->label, row->items[i].warning, row->items[i].note};
@@ -188,7 +188,7 @@ void fc_fact_rows_print_card(const struct fc_fact_rows *rows, FILE *out)
 {
     bool printed = false;
     for (uint32_t i = 0; i < rows->count; i++) {
-        const struct fc_row *row = &rows->list[i];
+        const struct fc_fact_row *row = &rows->list[i];
         for (uint32_t k = 0; k < row->card_item_count; k++)
             print_card_item(out, &row->card_items[k], &printed);
         for (uint32_t k = 0; k < row->card.count; k++)

@@ -28,11 +28,11 @@ enum fc_err fc_readable_entry(const struct fc_readable *readable, const struct f
 enum fc_err fc_readable_holders(const struct fc_readable *readable, const struct fc_hash *key_hash,
                                 fc_readable_holder_fn *each, void *ctx)
 {
-    struct fc_holders holders = {.ledger = fc_replica_ledger(readable->replica)};
+    struct fc_precedence_list holders = {.ledger = fc_replica_ledger(readable->replica)};
     struct fc_buf entry_buf = {0};
-    enum fc_err err = fc_holders_add(&holders, readable->replica, key_hash);
+    enum fc_err err = fc_precedence_list_add(&holders, readable->replica, key_hash);
     for (size_t i = 0; i < readable->view_count && err == FC_OK; i++)
-        err = fc_holders_add(&holders, readable->views[i], key_hash);
+        err = fc_precedence_list_add(&holders, readable->views[i], key_hash);
 
     for (size_t i = 0; i < holders.count && err == FC_OK; i++) {
         const struct fc_hash *participant = &holders.list[i].participant;

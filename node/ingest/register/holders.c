@@ -24,7 +24,7 @@ static struct fc_span plain_url(struct fc_span url)
 
 static enum fc_err add_holder(void *ctx, const struct fc_message_participant *participant)
 {
-    struct fc_holders *holders = ctx;
+    struct fc_register_holders *holders = ctx;
     struct fc_arena *arena = &holders->arena;
     struct fc_certificate certificate;
     char name[FOLDED_BYTES], url[FOLDED_BYTES];
@@ -44,13 +44,13 @@ static enum fc_err add_holder(void *ctx, const struct fc_message_participant *pa
     return FC_OK;
 }
 
-enum fc_err fc_holders_load(struct fc_holders *holders, struct fc_client *client)
+enum fc_err fc_holders_load(struct fc_register_holders *holders, struct fc_client *client)
 {
-    *holders = (struct fc_holders){0};
+    *holders = (struct fc_register_holders){0};
     return fc_client_participants(client, add_holder, holders);
 }
 
-void fc_holders_finish(struct fc_holders *holders)
+void fc_holders_finish(struct fc_register_holders *holders)
 {
     free(holders->items);
     fc_arena_finish(&holders->arena);
@@ -64,7 +64,7 @@ static bool matches(const struct fc_holder *holder, struct fc_span folded)
            (url.len > 0 && fc_span_eq(url, fc_span_str(holder->folded_url)));
 }
 
-const struct fc_holder *fc_holders_find_id(const struct fc_holders *holders,
+const struct fc_holder *fc_holders_find_id(const struct fc_register_holders *holders,
                                            const struct fc_hash *id)
 {
     if (holders->count == 0)
@@ -86,7 +86,8 @@ static struct fc_span first_word(struct fc_span folded)
     return fc_span_head(folded, len);
 }
 
-const struct fc_holder *fc_holders_find_namesake(const struct fc_holders *holders, const char *name)
+const struct fc_holder *fc_holders_find_namesake(const struct fc_register_holders *holders,
+                                                 const char *name)
 {
     char bytes[FOLDED_BYTES];
     const struct fc_span word = first_word(fold(fc_span_str(name), bytes));
@@ -101,7 +102,7 @@ const struct fc_holder *fc_holders_find_namesake(const struct fc_holders *holder
     return found;
 }
 
-size_t fc_holders_find(const struct fc_holders *holders, const char *text,
+size_t fc_holders_find(const struct fc_register_holders *holders, const char *text,
                        const struct fc_holder *found[2])
 {
     char bytes[FOLDED_BYTES];

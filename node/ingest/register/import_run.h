@@ -27,7 +27,7 @@ struct fc_register_run {
     struct fc_register_sheet sheet;
     struct fc_line_plan *plans; /* one for each line */
     struct fc_hash_map by_key;  /* maps a row's key to the index of the first plan that has it */
-    struct fc_holders holders;
+    struct fc_register_holders holders;
     struct fc_own_rows published; /* the rows that are already in the feed */
     struct fc_offer_lookup lookup;
 };

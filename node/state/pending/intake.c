@@ -35,12 +35,13 @@ bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_pendin
  * one. Plausible means neither from the future nor expired, and at most one generation ahead of our
  * ledger. The receipt's time becomes the certificate's start, which decides precedence among
  * publishers, so strangers may not backdate it. */
-static struct fc_receipt choose_receipt(const struct fc_ledger *ledger,
-                                        const struct fc_pending_intake *intake,
-                                        const struct fc_record *application)
+static struct fc_application_receipt choose_receipt(const struct fc_ledger *ledger,
+                                                    const struct fc_pending_intake *intake,
+                                                    const struct fc_record *application)
 {
-    struct fc_receipt own = {intake->now_ms, fc_receipt_applicant_generation(ledger, application)};
-    const struct fc_receipt *claimed = &intake->receipt;
+    struct fc_application_receipt own = {intake->now_ms,
+                                         fc_receipt_applicant_generation(ledger, application)};
+    const struct fc_application_receipt *claimed = &intake->receipt;
     if (!fc_intake_is_vouched(ledger, intake, &application->hash) ||
         claimed->received_ms > intake->now_ms + clock_skew_max_ms ||
         claimed->received_ms + lifetime_ms < intake->now_ms ||
@@ -59,7 +60,7 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
                             const struct fc_record *application)
 {
     const struct fc_held *first_charter = fc_ledger_charter_version(ledger, 1);
-    struct fc_receipt stored;
+    struct fc_application_receipt stored;
     struct fc_hash hash;
     if (!first_charter)
         return FC_E_FEDERATION;
@@ -87,7 +88,7 @@ enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *
         return FC_OK;
 
     /* The applicant may have applied at several nodes: all keep the earliest receipt. */
-    struct fc_receipt receipt = choose_receipt(ledger, intake, application);
+    struct fc_application_receipt receipt = choose_receipt(ledger, intake, application);
     if (receipt.generation == stored.generation && receipt.received_ms < stored.received_ms)
         err = fc_receipt_write(home, &hash, &receipt);
     return err == FC_OK ? FC_E_KNOWN : err;
@@ -98,7 +99,7 @@ enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *l
                            const struct fc_record *application)
 {
     const struct fc_hash *hash = &application->hash;
-    struct fc_receipt receipt = choose_receipt(ledger, intake, application);
+    struct fc_application_receipt receipt = choose_receipt(ledger, intake, application);
     /* The receipt comes first, so that the forwarder never sees the application without it. */
     enum fc_err err = fc_receipt_write(home, hash, &receipt);
     if (err == FC_OK)

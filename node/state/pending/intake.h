@@ -17,9 +17,9 @@ struct fc_pending_intake {
     /* Set if another node sent the item. A forwarded item is ignored if a governor has dropped it
      * here, or if it has been answered. */
     bool forwarded;
-    struct fc_receipt receipt; /* of a forwarded application, as the sender claims it */
-    struct fc_hash voucher;    /* the member who signed the receipt, or zero */
-    struct fc_sig signature;   /* that member's signature */
+    struct fc_application_receipt receipt; /* of a forwarded application, as the sender claims it */
+    struct fc_hash voucher;                /* the member who signed the receipt, or zero */
+    struct fc_sig signature;               /* that member's signature */
     uint64_t now_ms;
 };
 

@@ -10,7 +10,7 @@
 enum { TEXT_BYTES = 96 };
 
 bool fc_receipt_read(const struct fc_home *home, const struct fc_hash *application,
-                     struct fc_receipt *out)
+                     struct fc_application_receipt *out)
 {
     struct fc_json_value *value = fc_hash_folder_read_json(home, &fc_folder_receipts, application);
     bool found = value && fc_json_get_uint(value, "received_ms", &out->received_ms) == FC_OK &&
@@ -19,7 +19,7 @@ bool fc_receipt_read(const struct fc_home *home, const struct fc_hash *applicati
     return found;
 }
 
-static struct fc_span encode(const struct fc_receipt *receipt, char text[TEXT_BYTES])
+static struct fc_span encode(const struct fc_application_receipt *receipt, char text[TEXT_BYTES])
 {
     snprintf(text, TEXT_BYTES, "{\"received_ms\":%" PRIu64 ",\"generation\":%" PRIu64 "}",
              receipt->received_ms, receipt->generation);
@@ -27,13 +27,14 @@ static struct fc_span encode(const struct fc_receipt *receipt, char text[TEXT_BY
 }
 
 enum fc_err fc_receipt_write(const struct fc_home *home, const struct fc_hash *application,
-                             const struct fc_receipt *receipt)
+                             const struct fc_application_receipt *receipt)
 {
     char text[TEXT_BYTES];
     return fc_hash_folder_write(home, &fc_folder_receipts, application, encode(receipt, text));
 }
 
-struct fc_hash fc_receipt_hash(const struct fc_hash *application, const struct fc_receipt *receipt)
+struct fc_hash fc_receipt_hash(const struct fc_hash *application,
+                               const struct fc_application_receipt *receipt)
 {
     char text[TEXT_BYTES];
     return fc_hash2("fedcat.receipt.1", fc_span(application->b, sizeof application->b),
@@ -60,7 +61,7 @@ bool fc_receipt_application_is_answered(const struct fc_home *home, const struct
                                         const struct fc_record *application, uint64_t arrived_ms)
 {
     struct fc_hash applicant = fc_receipt_applicant(application);
-    struct fc_receipt receipt;
+    struct fc_application_receipt receipt;
     struct fc_participant member;
     if (fc_receipt_read(home, &application->hash, &receipt))
         return fc_ledger_last_g_in_force(ledger, &applicant) > receipt.generation;
@@ -71,7 +72,7 @@ bool fc_receipt_application_is_answered(const struct fc_home *home, const struct
 uint64_t fc_receipt_valid_from(const struct fc_home *home, const struct fc_ledger *ledger,
                                const struct fc_record *application)
 {
-    struct fc_receipt receipt;
+    struct fc_application_receipt receipt;
     bool current = fc_receipt_read(home, &application->hash, &receipt) &&
                    receipt.generation == fc_receipt_applicant_generation(ledger, application);
     return current ? receipt.received_ms : 0;

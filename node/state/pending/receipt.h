@@ -13,20 +13,21 @@
 #include "node/state/home/home.h"
 #include "store/core/ledger/ledger.h"
 
-struct fc_receipt {
+struct fc_application_receipt {
     uint64_t received_ms;
     uint64_t generation; /* 0 for a newcomer */
 };
 
 /* Returns false if the application has no readable receipt. */
 bool fc_receipt_read(const struct fc_home *home, const struct fc_hash *application,
-                     struct fc_receipt *out);
+                     struct fc_application_receipt *out);
 FC_MUST_USE enum fc_err fc_receipt_write(const struct fc_home *home,
                                          const struct fc_hash *application,
-                                         const struct fc_receipt *receipt);
+                                         const struct fc_application_receipt *receipt);
 
 /* The hash that a forwarding node's operator signs to vouch for a receipt. */
-struct fc_hash fc_receipt_hash(const struct fc_hash *application, const struct fc_receipt *receipt);
+struct fc_hash fc_receipt_hash(const struct fc_hash *application,
+                               const struct fc_application_receipt *receipt);
 
 /* The applicant's id; zero if the record is not a valid application. */
 struct fc_hash fc_receipt_applicant(const struct fc_record *application);

@@ -195,7 +195,7 @@ static bool collect_application(struct scan *scan, const struct fc_record *recor
                                 uint64_t written_ms)
 {
     struct fc_hash applicant = fc_receipt_applicant(record);
-    struct fc_receipt receipt;
+    struct fc_application_receipt receipt;
     const uint64_t arrived_ms = written_ms / 1000 * 1000; /* whole seconds */
     if (fc_receipt_application_is_answered(scan->home, scan->ledger, record, arrived_ms))
         return false;
@@ -203,8 +203,8 @@ static bool collect_application(struct scan *scan, const struct fc_record *recor
         return true;
 
     if (!fc_receipt_read(scan->home, &record->hash, &receipt)) { /* stored by an older release */
-        receipt =
-            (struct fc_receipt){written_ms, fc_receipt_applicant_generation(scan->ledger, record)};
+        receipt = (struct fc_application_receipt){
+            written_ms, fc_receipt_applicant_generation(scan->ledger, record)};
         record_error(scan, fc_receipt_write(scan->home, &record->hash, &receipt));
     }
     struct fc_work_item *item =

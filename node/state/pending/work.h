@@ -27,8 +27,8 @@ struct fc_work_item {
     struct fc_hash version;  /* changes whenever there is something new to forward */
     /* When the first and the latest copy were stored. */
     uint64_t since_ms, changed_ms;
-    struct fc_receipt receipt; /* for an application: when it first arrived */
-    bool repeated;             /* another copy of a charter draft that is listed earlier */
+    struct fc_application_receipt receipt; /* for an application: when it first arrived */
+    bool repeated; /* another copy of a charter draft that is listed earlier */
 };
 
 struct fc_work {

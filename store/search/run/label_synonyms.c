@@ -30,7 +30,7 @@ static enum fc_err add_concept(struct fc_search_run *run, uint32_t concept, stru
                                struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
-    struct fc_label label;
+    struct fc_thesaurus_label label;
     for (uint32_t i = 0; err == FC_OK && fc_thesaurus_label(run->thesaurus, concept, i, &label);
          i++) {
         uint32_t languages = run->languages;

@@ -144,7 +144,7 @@ static bool next_key_word(struct fc_word_reader *reader, uint32_t skip_stop_word
  * inflected. `key` is the phrase's lookup key, whose `content_words` counts the words that are not
  * stop words. */
 static bool matches_label(const struct phrase *phrase, const struct fc_concept_phrase *key,
-                          const struct fc_label *label, bool *exact)
+                          const struct fc_thesaurus_label *label, bool *exact)
 {
     int language = fc_label_stem_language(label->language);
     /* As in the key, stop words are ignored if at least two other words remain. */
@@ -165,7 +165,7 @@ static bool matches_label(const struct phrase *phrase, const struct fc_concept_p
 }
 
 /* Records a matching label for its concept. Exact matches supersede inflected ones. */
-static void add_candidate(struct phrase *phrase, const struct fc_label *label, bool exact)
+static void add_candidate(struct phrase *phrase, const struct fc_thesaurus_label *label, bool exact)
 {
     size_t i = 0;
     while (i < phrase->count && phrase->candidates[i].concept != label->concept)
@@ -196,7 +196,7 @@ static void find_candidates(const struct matcher *matcher,
 {
     struct fc_span typed = matcher->matches[phrase->first->first].typed;
     for (int language = 0; language < LANGUAGES; language++) {
-        struct fc_label label;
+        struct fc_thesaurus_label label;
         bool exact;
         if (keys[language].content_words == 0)
             continue;
@@ -265,7 +265,7 @@ static unsigned compare_with_built_in(struct fc_stemmer *stemmer, int language, 
 static bool has_other_meaning(const struct matcher *matcher, const struct candidate *candidate,
                               uint16_t concept)
 {
-    struct fc_label label;
+    struct fc_thesaurus_label label;
     int votes = 0;
     for (uint32_t i = 0;
          fc_thesaurus_label(matcher->thesaurus, candidate->concept, i, &label) && label.preferred;
@@ -413,7 +413,7 @@ bool fc_label_has_word(const struct fc_thesaurus *thesaurus, struct fc_stemmer *
         return true;
     for (uint32_t rest = fc_thesaurus_counts(thesaurus).languages; rest; rest &= rest - 1) {
         struct fc_concept_phrase key = {0};
-        struct fc_label label;
+        struct fc_thesaurus_label label;
         char text[FC_PHRASE_BYTES_MAX];
         fc_label_key_add(&key, stemmer, __builtin_ctz(rest), word, 0);
         struct fc_hash_probe probe = fc_thesaurus_probe(thesaurus, &key, __builtin_ctz(rest));

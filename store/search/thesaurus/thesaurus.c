@@ -31,14 +31,14 @@ void fc_thesaurus_destroy(struct fc_thesaurus *thesaurus)
 
 /* -- reading ----------------------------------------------------------------------------------- */
 
-static struct fc_label label_at(const struct fc_thesaurus *thesaurus, uint32_t number)
+static struct fc_thesaurus_label label_at(const struct fc_thesaurus *thesaurus, uint32_t number)
 {
     const struct fc_label_row *row = &thesaurus->labels[number];
-    return (struct fc_label){.text = fc_span(thesaurus->texts.data + row->text, row->len),
-                             .concept = row->concept,
-                             .language = row->language,
-                             .preferred = row->preferred,
-                             .acronym = row->acronym};
+    return (struct fc_thesaurus_label){.text = fc_span(thesaurus->texts.data + row->text, row->len),
+                                       .concept = row->concept,
+                                       .language = row->language,
+                                       .preferred = row->preferred,
+                                       .acronym = row->acronym};
 }
 
 struct fc_thesaurus_counts fc_thesaurus_counts(const struct fc_thesaurus *thesaurus)
@@ -57,7 +57,7 @@ uint32_t fc_thesaurus_scheme(const struct fc_thesaurus *thesaurus, uint32_t conc
 }
 
 bool fc_thesaurus_label(const struct fc_thesaurus *thesaurus, uint32_t concept, uint32_t number,
-                        struct fc_label *label)
+                        struct fc_thesaurus_label *label)
 {
     uint32_t at = thesaurus->concepts[concept].first + number;
     if (at >= thesaurus->counts.labels || thesaurus->labels[at].concept != concept)
@@ -101,7 +101,7 @@ struct fc_hash_probe fc_thesaurus_probe(const struct fc_thesaurus *thesaurus,
 }
 
 bool fc_thesaurus_probe_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,
-                             struct fc_label *label)
+                             struct fc_thesaurus_label *label)
 {
     if (!fc_hash_probe_next(probe))
         return false;
@@ -151,7 +151,7 @@ static bool is_repeated(const struct fc_thesaurus *thesaurus, const struct analy
                         int language, struct fc_span text)
 {
     struct fc_hash_probe probe = fc_thesaurus_probe(thesaurus, &analysis->key, language);
-    struct fc_label label;
+    struct fc_thesaurus_label label;
     while (thesaurus->concept_open && fc_thesaurus_probe_next(thesaurus, &probe, &label)) {
         if (label.concept + 1 == thesaurus->counts.concepts && label.language == language &&
             fc_span_eq(label.text, text)) {

@@ -18,7 +18,7 @@ enum {
     FC_LABEL_UNTAGGED = FC_STEM_LANGUAGES,
 };
 
-struct fc_label {
+struct fc_thesaurus_label {
     struct fc_span text; /* borrowed from the thesaurus */
     uint32_t concept;
     uint8_t language; /* as in fc_stem_language, or FC_LABEL_UNTAGGED */
@@ -56,7 +56,7 @@ uint32_t fc_thesaurus_scheme(const struct fc_thesaurus *thesaurus, uint32_t conc
 
 /* Gets one of a concept's labels, which are numbered from 0. Returns false after the last. */
 bool fc_thesaurus_label(const struct fc_thesaurus *thesaurus, uint32_t concept, uint32_t number,
-                        struct fc_label *label);
+                        struct fc_thesaurus_label *label);
 
 /* The set of languages in which a folded word is part of any label. */
 uint32_t fc_thesaurus_word_languages(const struct fc_thesaurus *thesaurus, struct fc_span word);
@@ -76,6 +76,6 @@ void fc_label_key_add(struct fc_concept_phrase *key, struct fc_stemmer *stemmer,
 struct fc_hash_probe fc_thesaurus_probe(const struct fc_thesaurus *thesaurus,
                                         const struct fc_concept_phrase *key, int language);
 bool fc_thesaurus_probe_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,
-                             struct fc_label *label);
+                             struct fc_thesaurus_label *label);
 
 #endif

@@ -115,7 +115,7 @@ static enum fc_exit print_text(const struct fc_cli *cli, const struct fc_own_row
 }
 
 /* Whether an import would find the same participant by the row's holder name. */
-static bool has_unambiguous_name(const struct fc_holders *holders,
+static bool has_unambiguous_name(const struct fc_register_holders *holders,
                                  const struct fc_register_row *row)
 {
     const struct fc_holder *found[2];
@@ -128,7 +128,7 @@ static bool has_unambiguous_name(const struct fc_holders *holders,
 static enum fc_err write_rows(const struct fc_cli *cli, struct fc_client *client,
                               const struct fc_own_rows *rows, struct fc_table_writer *writer)
 {
-    struct fc_holders holders;
+    struct fc_register_holders holders;
     enum fc_err err = fc_holders_load(&holders, client);
     fc_register_sheet_write_headings(writer);
     for (size_t i = 0; i < rows->count && err == FC_OK; i++) {

@@ -38,7 +38,7 @@ static void assert_row(const struct fc_description *about, const char *language,
     struct fc_fact_rows rows = rows_of(about, language);
     struct fc_buf out = {0};
     for (uint32_t i = 0; i < rows.count; i++) {
-        const struct fc_row *row = &rows.list[i];
+        const struct fc_fact_row *row = &rows.list[i];
         for (uint32_t k = 0; strcmp(row->name, name) == 0 && k < row->count; k++) {
             fc_buf_text(&out, k > 0 ? ", " : "");
             fc_buf_text(&out, row->items[k].text);

@@ -63,7 +63,7 @@ static int tear_down(void **state)
 
 static struct fc_span english_name(uint32_t concept)
 {
-    struct fc_label label, first;
+    struct fc_thesaurus_label label, first;
     assert_true(fc_thesaurus_label(thesaurus, concept, 0, &first));
     for (uint32_t i = 0; fc_thesaurus_label(thesaurus, concept, i, &label); i++)
         if (label.preferred && label.language == fc_stem_language("en"))
