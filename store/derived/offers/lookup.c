@@ -253,7 +253,7 @@ enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash
 struct listing {
     struct fc_offer_run run;
     struct fc_arena arena;
-    const struct fc_hash *keys; /* sorted; NULL to list all offers */
+    const struct fc_hash *keys; /* sorted */
     size_t key_count;
     fc_attested_offer_each *each;
     void *ctx;
@@ -304,7 +304,7 @@ static enum fc_err list_offer(struct listing *listing, uint32_t doc)
         err = fc_supplement_get(layer->txn, stored.generation, &offer.key_hash, &offer.supplement);
     if (err != FC_OK)
         return err == FC_E_FORMAT ? FC_E_CORRUPT : err;
-    if (listing->keys && !label_depends_on_keys(listing, &offer))
+    if (!label_depends_on_keys(listing, &offer))
         return FC_OK;
     return listing->each(listing->ctx, &offer);
 }
@@ -357,7 +357,7 @@ static enum fc_err list_offers(struct listing *listing, struct fc_replica *repli
         err = fc_layer_generation(listing->run.layers, participant, &generation);
     if (err == FC_OK)
         err = fc_layer_feed_docs(listing->run.layers, generation, &docs);
-    if (err == FC_OK && listing->keys)
+    if (err == FC_OK)
         err = narrow_to_watchers(listing, participant, docs);
     for (struct fc_doc_walk walk = {.docs = docs}; err == FC_OK && fc_doc_walk_next(&walk);)
         err = list_offer(listing, walk.doc);
@@ -365,12 +365,6 @@ static enum fc_err list_offers(struct listing *listing, struct fc_replica *repli
     fc_arena_finish(&listing->arena);
     fc_offer_run_close(&listing->run);
     return err;
-}
-
-enum fc_err fc_offers_each_attested(struct fc_replica *replica, const struct fc_hash *participant,
-                                    fc_attested_offer_each *each, void *ctx)
-{
-    return list_offers(&(struct listing){.each = each, .ctx = ctx}, replica, participant);
 }
 
 enum fc_err fc_offers_each_with_dependent_label(struct fc_replica *replica,

@@ -90,11 +90,6 @@ struct fc_attested_offer { /* valid during the callback */
 /* Any result but FC_OK stops the iteration and is returned. */
 typedef enum fc_err fc_attested_offer_each(void *ctx, const struct fc_attested_offer *offer);
 
-/* Calls `each` for a participant's visible offers that have attestations, valid or not. */
-FC_MUST_USE enum fc_err fc_offers_each_attested(struct fc_replica *replica,
-                                                const struct fc_hash *participant,
-                                                fc_attested_offer_each *each, void *ctx);
-
 /* Calls `each` for the offers whose label depends on one of the `count` entries in `key_hashes`. A
  * label depends on the offer's own entry, and on the entries that the offer links. Only labels that
  * passed all checks are considered, including those that have expired or are not valid yet. */
