@@ -129,7 +129,9 @@ struct fc_query_value {
 
 struct fc_query_facet {
     enum fc_facet facet;
-    struct fc_query_value *values; /* most frequent first, then by value */
+    /* The most frequent first, then by value. Providers and participants with equal counts are in
+     * the order of their numbers in this index, which can differ between nodes. */
+    struct fc_query_value *values;
     uint32_t value_count;
     uint64_t others; /* distinct values that are not listed */
 };
