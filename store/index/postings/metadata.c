@@ -3,8 +3,8 @@
  *
  * The table can hold two indexes, so that one serves queries while its replacement is built. One
  * has plain keys. The other, said to be on the "other side", has a prefix byte before each key.
- * Each has an INFO row with its role: active (FC_INDEX_ASKED), being built (FC_INDEX_NEXT) or being
- * cleared (FC_INDEX_RETIRED).
+ * Each has an INFO row with its role: active (FC_INDEX_ACTIVE), being built (FC_INDEX_NEXT) or
+ * being cleared (FC_INDEX_RETIRED).
  *
  * Two checks decide whether a stored index can be trusted. Its version must be this program's, or
  * else it has another format. Its `arrivals` must equal the position of the replica's arrival log,
@@ -131,13 +131,13 @@ enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn, uint64_t a
 {
     struct fc_span row;
     index->arrivals = arrivals;
-    /* The other side is active only if its index is complete and has the role FC_INDEX_ASKED. That
+    /* The other side is active only if its index is complete and has the role FC_INDEX_ACTIVE. That
      * role is 0, so comparing the whole byte tests both. */
     enum fc_err err = get_info_row(index, txn, true, &row);
     bool other_side = err == FC_OK && row.data[STATE_AT] == COMPLETE;
     if (!other_side && (err == FC_OK || err == FC_E_MISSING))
         err = get_info_row(index, txn, false, &row);
-    bool is_active = err == FC_OK && role_of(row) == FC_INDEX_ASKED;
+    bool is_active = err == FC_OK && role_of(row) == FC_INDEX_ACTIVE;
     load_info_row(index, other_side, is_active ? row : (struct fc_span){0});
     return err == FC_E_MISSING ? FC_OK : err;
 }

@@ -1,10 +1,5 @@
-/* `replica->index` is the active index. `replica->second` is NULL except during an online rebuild,
- * when it is first the replacement and then the retired index. The fc_index_* updates do nothing
- * for an index that is NULL or stale, so they are simply called for both.
- *
- * Each index has a metadata row (metadata.c), which a commit writes if `changed` is set. It records
- * `replica->state.index`, which is not a search index but the position of the arrival log.
- * fc_observer_invalidate deletes the metadata rows, so that no program trusts what is stored. */
+/* The callbacks by which a replica keeps its search indexes (index_pair.h) up to date. An update
+ * does nothing to an index that is NULL or stale, so most callbacks simply update both. */
 #include "store/index/postings/observer.h"
 
 #include <assert.h>
@@ -12,13 +7,15 @@
 #include "store/core/replica/state.h"
 #include "store/core/replica/tables.h"
 #include "store/index/postings/checksum.h"
+#include "store/index/postings/index_pair.h"
 #include "store/index/postings/postponed.h"
 #include "store/index/postings/priv.h"
 
-static void drop_second(struct fc_replica *replica)
+/* The position in the replica's arrival log. An index stores the position that it has reached, and
+ * is stale if that differs when it is opened. */
+static uint64_t arrival_position(const struct fc_replica *replica)
 {
-    fc_index_destroy(replica->second);
-    replica->second = NULL;
+    return replica->state.index;
 }
 
 static enum fc_err open_index(struct fc_replica *replica)
@@ -34,15 +31,16 @@ static void close_indexes(struct fc_replica *replica)
 
 static enum fc_err load_indexes(struct fc_replica *replica, struct fc_txn *txn)
 {
-    enum fc_err err = fc_index_open(replica->index, txn, replica->state.index);
-    if (replica->at_commit) /* a reader needs only the active one */
+    const bool is_reader = replica->at_commit;
+    enum fc_err err = fc_index_open(replica->index, txn, arrival_position(replica));
+    if (is_reader) /* it needs only the active index */
         return err;
 
     /* Passing NULL only checks whether a second index exists. */
     if (err == FC_OK)
         err = fc_index_open_second(NULL, replica->index, txn);
     if (err == FC_E_MISSING) {
-        drop_second(replica);
+        fc_indexes_drop_second(replica);
         return FC_OK;
     }
     if (err == FC_OK && !replica->second)
@@ -73,7 +71,8 @@ void fc_replica_postpone_indexing(struct fc_replica *replica)
         replica->index->postpones = true;
 }
 
-/* Finishes the indexing that was left for the commit, and writes the metadata rows. */
+/* Finishes the indexing that was left for the commit, and writes the metadata row (metadata.c) of
+ * each index that has changed. */
 static enum fc_err on_committing(struct fc_replica *replica)
 {
     enum fc_err err = fc_index_add_postponed(replica->index);
@@ -82,12 +81,12 @@ static enum fc_err on_committing(struct fc_replica *replica)
     if (err != FC_OK)
         return err;
 
-    /* Record the position of the arrival log up to which the indexes are current. */
-    fc_index_reach(replica->index, replica->state.index);
-    fc_index_reach(replica->second, replica->state.index);
-    /* A stale index is not updated. Its rows may be those of another version of the program, which
-     * must not trust them after this commit has changed the replica. */
-    if (replica->index->stale && (replica->index->changed || replica->local_changed))
+    fc_index_reach(replica->index, arrival_position(replica));
+    fc_index_reach(replica->second, arrival_position(replica));
+    /* A stale index is not updated, but it may belong to another version of the program. Deleting
+     * the metadata rows keeps that version from trusting it. */
+    const bool replica_has_changed = replica->index->changed || replica->local_changed;
+    if (replica->index->stale && replica_has_changed)
         err = fc_observer_invalidate(replica->txn);
     if (err == FC_OK && replica->index->changed)
         err = fc_index_write(replica->index);
@@ -105,57 +104,6 @@ static void on_transaction_ended(struct fc_replica *replica, bool committed)
     fc_index_committed(replica->second);
 }
 
-/* -- rebuilding -------------------------------------------------------------------------------- */
-
-/* Starts the replacement index, under the range of keys that the active index does not use (see
- * FC_INDEX_OTHER_SIDE). */
-enum fc_err fc_indexes_begin_next(struct fc_replica *replica)
-{
-    assert(!replica->index->stale && !replica->index->filling);
-    enum fc_err err = replica->second ? FC_OK : fc_index_create(&replica->second);
-    if (err != FC_OK)
-        return err;
-    struct fc_index *next = replica->second;
-    next->other_side = !replica->index->other_side;
-    next->role = FC_INDEX_NEXT;
-    fc_index_enter(next, replica->txn);
-    /* It starts out stale, and gets its epoch when filling begins. */
-    return fc_index_reset(next, 0, false);
-}
-
-/* Swaps the two indexes. The replacement becomes the active one (FC_INDEX_ASKED). The old one is
- * marked as stale, so that it gets no more updates. */
-void fc_indexes_change_places(struct fc_replica *replica)
-{
-    struct fc_index *retired = replica->index;
-    replica->index = replica->second;
-    replica->index->role = FC_INDEX_ASKED;
-    replica->second = retired;
-    retired->role = FC_INDEX_RETIRED;
-    retired->stale = retired->changed = replica->index->changed = true;
-}
-
-enum fc_err fc_indexes_end_second(struct fc_replica *replica)
-{
-    drop_second(replica);
-    /* Both metadata rows are deleted below, and the commit then writes that of the active index
-     * again. */
-    replica->index->changed = true;
-    return fc_observer_invalidate(replica->txn);
-}
-
-enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete)
-{
-    /* The epoch is a random number that tells this build of the index from all others. */
-    struct fc_hash random_epoch = fc_replica_draw(replica, "fedcat.index.1");
-    enum fc_err err = fc_indexes_end_second(replica);
-    replica->index->other_side = false;
-    fc_index_enter(replica->index, replica->txn);
-    if (err != FC_OK)
-        return err;
-    return fc_index_reset(replica->index, fc_get_be64(random_epoch.b), complete);
-}
-
 /* Sets up the index of a new store. There are no entries yet, so the empty index is already
  * complete. */
 static enum fc_err initialise(struct fc_replica *replica)
@@ -164,7 +112,7 @@ static enum fc_err initialise(struct fc_replica *replica)
     return fc_indexes_reset(replica, true);
 }
 
-/* -- updates to both indexes ------------------------------------------------------------------- */
+/* -- updates ----------------------------------------------------------------------------------- */
 
 static enum fc_err put_entry(struct fc_replica *replica, uint32_t generation,
                              const struct fc_entry *old, const struct fc_entry *entry,
@@ -185,6 +133,7 @@ static enum fc_err remove_entry(struct fc_replica *replica, uint32_t generation,
     return fc_index_remove(replica->second, generation, old);
 }
 
+/* A generation is one stored copy of a feed. A full sync creates a new one. */
 static enum fc_err on_generation_created(struct fc_replica *replica, uint32_t generation,
                                          const struct fc_hash *participant)
 {
@@ -194,7 +143,7 @@ static enum fc_err on_generation_created(struct fc_replica *replica, uint32_t ge
     return fc_index_generation_new(replica->second, generation, participant);
 }
 
-/* A generation, which is one stored copy of a feed, has become the feed's current copy. */
+/* The generation has become its feed's current copy. */
 static enum fc_err on_generation_kept(struct fc_replica *replica, uint32_t generation)
 {
     enum fc_err err = fc_index_generation_keep(replica->index, generation, replica->ledger);
@@ -211,6 +160,8 @@ static enum fc_err on_generation_dropped(struct fc_replica *replica, uint32_t ge
     return fc_index_generation_drop(replica->second, generation);
 }
 
+/* Deletes some of a dropped generation's rows. `*left` is the number that this step may still
+ * delete. */
 static enum fc_err purge_generation(struct fc_replica *replica, uint32_t generation, uint32_t *left)
 {
     enum fc_err err = fc_index_generation_tidy(replica->index, generation, left);
@@ -219,13 +170,15 @@ static enum fc_err purge_generation(struct fc_replica *replica, uint32_t generat
     return fc_index_generation_tidy(replica->second, generation, left);
 }
 
-/* The feed's visibility may have changed. `aside` says that the whole feed is hidden. */
-static enum fc_err on_standing_changed(struct fc_replica *replica, uint32_t generation, bool aside)
+/* Updates which of the feed's entries are visible, after the ledger has changed its standing or
+ * the whole feed has been hidden or shown. */
+static enum fc_err on_standing_changed(struct fc_replica *replica, uint32_t generation,
+                                       bool is_hidden)
 {
-    enum fc_err err = fc_index_settle(replica->index, generation, replica->ledger, aside);
+    enum fc_err err = fc_index_settle(replica->index, generation, replica->ledger, is_hidden);
     if (err != FC_OK)
         return err;
-    return fc_index_settle(replica->second, generation, replica->ledger, aside);
+    return fc_index_settle(replica->second, generation, replica->ledger, is_hidden);
 }
 
 /* Does one step of background work. The active index merges its new documents and purges deleted
@@ -267,10 +220,12 @@ static void on_sync_paused(struct fc_replica *replica, uint32_t generation)
     fc_index_forget_ahead(replica->index, generation);
 }
 
-/* Advances the cursor `ctx` to the next full sync, and returns its generation, or 0 at the end. */
+/* Iterates over the generations that running full syncs are filling; 0 ends the iteration. `ctx`
+ * points to a cursor that starts as `replica->loads`. */
 static uint32_t next_staged_generation(void *ctx)
 {
-    const struct fc_feed *feed = fc_load_next_staged(ctx);
+    struct fc_load **cursor = ctx;
+    const struct fc_feed *feed = fc_load_next_staged(cursor);
     return feed ? feed->generation : 0;
 }
 
@@ -343,32 +298,3 @@ const struct fc_replica_observer fc_search_index = {
     .check = verify_index,
     .discard = discard_indexes,
 };
-
-/* -- state --------------------------------------------------------------------------------------
- */
-
-enum fc_index_state fc_replica_index_state(const struct fc_replica *replica)
-{
-    if (!replica->index)
-        return FC_INDEX_NONE;
-    if (replica->index->stale)
-        return FC_INDEX_STALE;
-    return replica->index->filling ? FC_INDEX_FILLING : FC_INDEX_READY;
-}
-
-uint32_t fc_replica_index_waiting(const struct fc_replica *replica)
-{
-    return replica->index ? replica->index->pending : 0;
-}
-
-enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica)
-{
-    if (!replica->second)
-        return FC_RENEWAL_NONE;
-    return replica->second->role == FC_INDEX_NEXT ? FC_RENEWAL_FILLING : FC_RENEWAL_CLEARING;
-}
-
-uint32_t fc_replica_unmerged(const struct fc_replica *replica)
-{
-    return fc_index_idle(replica->index) ? 0 : replica->index->pending;
-}

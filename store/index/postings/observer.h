@@ -31,20 +31,7 @@ uint32_t fc_replica_index_waiting(const struct fc_replica *replica);
 uint32_t fc_replica_unmerged(const struct fc_replica *replica);
 
 /* Merges the excess of unmerged entries, or all of them if `all` is set, and indexes what full
- * syncs have staged. This function and those below need the write transaction. */
+ * syncs have staged. Needs the write transaction. */
 FC_MUST_USE enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all);
-
-/* Starts a second index, to be cleared and filled. The active index must be complete. */
-FC_MUST_USE enum fc_err fc_indexes_begin_next(struct fc_replica *replica);
-
-/* Activates the second index, which must be complete, and retires the first for clearing. */
-void fc_indexes_change_places(struct fc_replica *replica);
-
-/* Discards the second index once it needs no more work. */
-FC_MUST_USE enum fc_err fc_indexes_end_second(struct fc_replica *replica);
-
-/* Discards both indexes, and starts a single empty one. Set `complete` only for an empty store: the
- * index is then ready at once. Otherwise it is stale, and has to be rebuilt. */
-FC_MUST_USE enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);
 
 #endif

@@ -7,6 +7,7 @@
 #include "store/core/replica/state.h"
 #include "store/core/replica/tables.h"
 #include "store/index/postings/internal.h"
+#include "store/index/postings/index_pair.h"
 #include "store/index/postings/observer.h"
 #include "store/index/postings/priv.h"
 

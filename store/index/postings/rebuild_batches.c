@@ -39,18 +39,18 @@ static uint32_t next_slice(struct fc_fill_step *step)
 
 /* -- clearing ---------------------------------------------------------------------------------- */
 
-/* Whether this is the active index (FC_INDEX_ASKED) being rebuilt in place. There is then no second
+/* Whether this is the active index being rebuilt in place. There is then no second
  * one in the table. */
 static bool owns_table(const struct fc_index *index)
 {
-    return index->role == FC_INDEX_ASKED && !index->other_side;
+    return index->role == FC_INDEX_ACTIVE && !index->other_side;
 }
 
 /* Of two indexes, the one on the "other side" has a prefix byte that sorts after all plain keys. A
  * scan of the plain one must stop there. */
 static bool belongs_to_other_index(const struct fc_index *index, struct fc_span key)
 {
-    return index->role != FC_INDEX_ASKED && !index->other_side &&
+    return index->role != FC_INDEX_ACTIVE && !index->other_side &&
            key.data[0] >= FC_INDEX_OTHER_SIDE;
 }
 

@@ -22,7 +22,7 @@ enum { FC_INDEX_OTHER_SIDE = 0x80 };
 enum fc_index_role {
     /* The active index, which is queried once it is complete. An active index is rebuilt in place
      * only with plain keys, so one with prefixed keys is always complete. */
-    FC_INDEX_ASKED,
+    FC_INDEX_ACTIVE,
     FC_INDEX_NEXT,    /* being built to replace the active index */
     FC_INDEX_RETIRED, /* was replaced, and is being cleared */
 };
