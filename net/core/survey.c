@@ -13,7 +13,7 @@
 
 enum {
     POLL_US = FC_SECOND_US / 10,
-    CONNECT_US = 3 * FC_SECOND_US, /* before a node without a link is silent */
+    CONNECT_US = 3 * FC_SECOND_US, /* a node with no link by then counts as silent */
     LEASE_US = 5 * FC_SECOND_US,   /* the survey ends this long after the last fc_core_survey */
 };
 
@@ -22,13 +22,16 @@ enum {
 struct fc_survey {
     struct fc_survey_node nodes[FC_SURVEY_NODES_MAX]; /* ascending by rank */
     uint32_t count;
-    uint64_t secret; /* randomises the ranks */
-    /* When the survey began, when it ends, when the nodes' states are next updated, and when
-     * requests are next repeated. fc_survey_run sets the first two if they are 0. */
-    uint64_t begun_us, until_us, poll_at_us, ask_at_us;
-    /* The number of the replica's newest record when the nodes were chosen. They are chosen again
-     * when it changes. */
-    uint64_t listed_index;
+    uint64_t secret;      /* randomises the ranks */
+    bool has_begun;       /* the core has run since fc_core_survey created it */
+    bool is_still_wanted; /* fc_core_survey was called since the last run */
+    uint64_t begun_us;
+    uint64_t until_us;   /* the end of the lease */
+    uint64_t poll_at_us; /* when the nodes' states are next updated */
+    uint64_t ask_at_us;  /* when requests are next repeated */
+    /* The position in the arrival log when the nodes were chosen. They are chosen again when a
+     * record arrives. */
+    uint64_t chosen_at_position;
 };
 
 /* Whether the node has an address, either in the ledger or in the bootstrap list. */
@@ -51,8 +54,32 @@ static bool awaits_dial_only(const struct fc_core *core, const struct fc_ledger 
     return !core->dials_only && hubs < FC_REGISTRY_HUBS;
 }
 
-/* Fills `survey->nodes` with the FC_SURVEY_NODES_MAX eligible nodes of lowest rank. A node keeps
- * its rank throughout a survey, so a small change to the ledger changes the sample little. */
+/* A pseudo-random number that stays the same throughout a survey, so that a small change to the
+ * ledger changes the sample little. Dial-only nodes rank after all others. */
+static uint64_t rank_of(const struct fc_survey *survey, const struct fc_key *key, bool dialable)
+{
+    const uint64_t random = fc_splitmix_scramble(survey->secret ^ fc_get_be64(key->b)) >> 1;
+    return dialable ? random : random | UINT64_C(1) << 63;
+}
+
+/* Inserts a node into the sample in order of rank. A full sample drops its last node. */
+static void insert_by_rank(struct fc_survey *survey, uint64_t ranks[FC_SURVEY_NODES_MAX],
+                           uint64_t rank, const struct fc_survey_node *node)
+{
+    if (survey->count < FC_SURVEY_NODES_MAX)
+        survey->count++;
+    else if (rank >= ranks[FC_SURVEY_NODES_MAX - 1])
+        return;
+    uint32_t at = survey->count - 1;
+    for (; at > 0 && ranks[at - 1] > rank; at--) {
+        ranks[at] = ranks[at - 1];
+        survey->nodes[at] = survey->nodes[at - 1];
+    }
+    ranks[at] = rank;
+    survey->nodes[at] = *node;
+}
+
+/* Fills `survey->nodes` with the FC_SURVEY_NODES_MAX eligible nodes of lowest rank. */
 static void choose_nodes(struct fc_core *core, struct fc_survey *survey)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
@@ -60,33 +87,21 @@ static void choose_nodes(struct fc_core *core, struct fc_survey *survey)
     const bool include_dial_only = awaits_dial_only(core, ledger);
     uint64_t ranks[FC_SURVEY_NODES_MAX] = {0};
     struct fc_node node, self = {0};
-    /* if unlisted, `self` stays zero */
+    /* If the ledger does not list this node, `self` stays zero and matches no operator. */
     (void)!fc_ledger_node(ledger, &core->config.node_key, &self);
 
     survey->count = 0;
     for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
         fc_ledger_node_at(ledger, i, &node);
-        bool dialable = can_dial(core, &node);
+        const bool dialable = can_dial(core, &node);
         if ((!dialable && !include_dial_only) || fc_key_eq(&node.key, &core->config.node_key))
             continue;
-
-        /* Ranks are pseudo-random, and the top bit puts dial-only nodes last. */
-        uint64_t rank = dialable ? 0 : UINT64_C(1) << 63;
-        rank |= fc_splitmix_scramble(survey->secret ^ fc_get_be64(node.key.b)) >> 1;
-        /* Insertion sort; a full list drops its last node. */
-        if (survey->count < FC_SURVEY_NODES_MAX)
-            survey->count++;
-        else if (rank >= ranks[FC_SURVEY_NODES_MAX - 1])
-            continue;
-        uint32_t at = survey->count - 1;
-        for (; at > 0 && ranks[at - 1] > rank; at--) {
-            ranks[at] = ranks[at - 1];
-            survey->nodes[at] = survey->nodes[at - 1];
-        }
-        ranks[at] = rank;
-        survey->nodes[at] =
-            (struct fc_survey_node){node.key, node.participant, FC_SURVEY_ASKED,
-                                    fc_hash_eq(&node.participant, &self.participant)};
+        const struct fc_survey_node candidate = {
+            .key = node.key,
+            .participant = node.participant,
+            .state = FC_SURVEY_ASKED,
+            .same_operator = fc_hash_eq(&node.participant, &self.participant)};
+        insert_by_rank(survey, ranks, rank_of(survey, &node.key, dialable), &candidate);
     }
 
     /* Nodes that stay in the sample keep their state. */
@@ -108,34 +123,72 @@ static bool has_newer_heads(struct fc_core *core, const struct fc_session *sessi
     return false;
 }
 
+bool fc_survey_has_answered(const struct fc_survey_node *node)
+{
+    return node->state != FC_SURVEY_SILENT && node->state != FC_SURVEY_ASKED;
+}
+
+/* Whether a comparison with the peer has ended during this survey, and all that the peer had has
+ * arrived. None counts while a pinned charter is missing here, because the governors in force may
+ * then be retired ones. */
+static bool has_finished_comparison(struct fc_core *core, struct fc_session *session)
+{
+    return session->sync.compared_us >= core->survey->begun_us && fc_cursor_is_synced(session) &&
+           !fc_replica_lacks_pinned_charter(core->config.replica);
+}
+
+/* `session` is NULL if the node has no link. An earlier answer stands until there is a new one. */
+static void update_state(struct fc_core *core, struct fc_survey_node *node,
+                         struct fc_session *session)
+{
+    const bool may_answer = session || core->now_us < core->survey->begun_us + CONNECT_US;
+    if (session && has_newer_heads(core, session))
+        node->state = FC_SURVEY_AHEAD;
+    else if (session && has_finished_comparison(core, session))
+        node->state = session->sync.is_current ? FC_SURVEY_CURRENT : FC_SURVEY_BEHIND;
+    else if (!fc_survey_has_answered(node))
+        node->state = may_answer ? FC_SURVEY_ASKED : FC_SURVEY_SILENT;
+}
+
 /* Updates the state of one surveyed node, and asks the node if its answer is still needed. To ask
  * is to start a comparison (net/exchange/compare.h), which shows which records either side lacks.
  *
  * With `ask_again`, a finished comparison is repeated, and a node without a link is dialled. */
 static void poll_node(struct fc_core *core, struct fc_survey_node *node, bool ask_again)
 {
-    const struct fc_survey *survey = core->survey;
     struct fc_session *session = fc_session_of(core, &node->key);
-    const bool may_answer = session || core->now_us < survey->begun_us + CONNECT_US;
-    /* A node has answered once a comparison with it has ended during this survey, and all that it
-     * had has arrived. No answer counts while a pinned charter is missing here, because the
-     * governors in force may then be retired ones. Without a new answer, only the states SILENT and
-     * ASKED can change. */
-    if (session && has_newer_heads(core, session))
-        node->state = FC_SURVEY_AHEAD;
-    else if (session && session->sync.compared_us >= survey->begun_us &&
-             fc_cursor_is_synced(session) && !fc_replica_lacks_pinned_charter(core->config.replica))
-        node->state = session->sync.is_current ? FC_SURVEY_CURRENT : FC_SURVEY_BEHIND;
-    else if (node->state <= FC_SURVEY_ASKED)
-        node->state = may_answer ? FC_SURVEY_ASKED : FC_SURVEY_SILENT;
-
-    if (session && node->state != FC_SURVEY_CURRENT &&
-        (ask_again || session->sync.compared_us < survey->begun_us)) {
+    update_state(core, node, session);
+    if (!session) {
+        if (ask_again)
+            fc_peer_dial_now(core, &node->key);
+        return;
+    }
+    const bool was_compared = session->sync.compared_us >= core->survey->begun_us;
+    if (node->state != FC_SURVEY_CURRENT && (ask_again || !was_compared)) {
         session->sync.audit = true; /* requests a comparison */
         fc_session_wake(session);
-    } else if (!session && ask_again) {
-        fc_peer_dial_now(core, &node->key);
     }
+}
+
+static void begin(struct fc_core *core, struct fc_survey *survey)
+{
+    survey->has_begun = true;
+    survey->begun_us = core->now_us;
+    survey->until_us = core->now_us + LEASE_US;
+    survey->secret = fc_rng_next(&core->rng);
+    /* A node is current if it has the heads that were accepted here up to `surveyed_ms`. That time
+     * is normally now. While restored feeds are withheld (fc_core_withhold), it is `withheld_ms`,
+     * so that only the restored heads count. */
+    core->surveyed_ms = core->withheld_ms ? core->withheld_ms : core->wall_ms;
+    for (uint32_t i = 0; i < core->session_count; i++)
+        core->sessions[i]->sync.is_current = false;
+}
+
+/* Requests are repeated less and less often, because a restored node may wait for days. The
+ * interval grows by a sixteenth of the survey's age, up to a limit. */
+static uint64_t ask_interval_us(const struct fc_core *core, const struct fc_survey *survey)
+{
+    return FC_DIAL_MIN_US + fc_earlier((core->now_us - survey->begun_us) / 16, FC_DIAL_MAX_US);
 }
 
 void fc_survey_run(struct fc_core *core)
@@ -143,20 +196,12 @@ void fc_survey_run(struct fc_core *core)
     struct fc_survey *survey = core->survey;
     if (!survey || core->now_us < survey->poll_at_us)
         return;
+    if (!survey->has_begun)
+        begin(core, survey);
 
-    if (survey->begun_us == 0) {
-        survey->begun_us = core->now_us;
-        survey->secret = fc_rng_next(&core->rng);
-        /* A node is current if it has the heads that were accepted here up to `surveyed_ms`. That
-         * time is normally now. While restored feeds are withheld (fc_core_withhold), it is
-         * `withheld_ms`, so that only the restored heads count. */
-        core->surveyed_ms = core->withheld_ms ? core->withheld_ms : core->wall_ms;
-        for (uint32_t i = 0; i < core->session_count; i++)
-            core->sessions[i]->sync.is_current = false;
-    }
-
-    if (!survey->until_us)
+    if (survey->is_still_wanted)
         survey->until_us = core->now_us + LEASE_US;
+    survey->is_still_wanted = false;
     if (core->now_us >= survey->until_us) {
         free(survey);
         core->survey = NULL;
@@ -164,18 +209,15 @@ void fc_survey_run(struct fc_core *core)
         return;
     }
 
-    uint64_t index = fc_replica_arrival_mark(core->config.replica).index;
-    if (index != survey->listed_index)
+    const uint64_t arrival_position = fc_replica_arrival_mark(core->config.replica).index;
+    if (arrival_position != survey->chosen_at_position)
         choose_nodes(core, survey);
-    survey->listed_index = index;
+    survey->chosen_at_position = arrival_position;
     survey->poll_at_us = core->now_us + POLL_US;
 
-    bool ask_again = core->now_us >= survey->ask_at_us;
-    /* Requests are repeated less and less often, because a restored node may wait for days. The
-     * interval grows by a sixteenth of the survey's age, up to a limit. */
+    const bool ask_again = core->now_us >= survey->ask_at_us;
     if (ask_again)
-        survey->ask_at_us = core->now_us + FC_DIAL_MIN_US +
-                            fc_earlier((core->now_us - survey->begun_us) / 16, FC_DIAL_MAX_US);
+        survey->ask_at_us = core->now_us + ask_interval_us(core, survey);
     for (uint32_t i = 0; i < survey->count; i++)
         if (survey->nodes[i].state != FC_SURVEY_CURRENT)
             poll_node(core, &survey->nodes[i], ask_again);
@@ -195,7 +237,7 @@ uint32_t fc_core_survey(struct fc_core *core, bool restart,
         core->deadline_us = 0;                          /* run the core at once */
         return 0;
     }
-    core->survey->until_us = 0; /* makes fc_survey_run extend the survey */
+    core->survey->is_still_wanted = true;
     memcpy(out, core->survey->nodes, sizeof core->survey->nodes);
     return core->survey->count;
 }
@@ -206,10 +248,10 @@ enum fc_survey_result fc_survey_result(const struct fc_survey_node *nodes, uint3
     for (uint32_t i = 0; i < count; i++) {
         /* A node of this node's own operator may be the machine that is being replaced. If it is
          * SILENT, it is left out, so that the survey can be complete without it. It counts towards
-         * the size of the majority only if it has answered, which is any state after ASKED. */
+         * the size of the majority only if it has answered. */
         if (!nodes[i].same_operator || nodes[i].state != FC_SURVEY_SILENT)
             by_state[nodes[i].state]++;
-        if (!nodes[i].same_operator || nodes[i].state > FC_SURVEY_ASKED)
+        if (!nodes[i].same_operator || fc_survey_has_answered(&nodes[i]))
             voters++;
     }
 

@@ -27,6 +27,8 @@ struct fc_survey_node {
     bool same_operator;
 };
 
+bool fc_survey_has_answered(const struct fc_survey_node *node);
+
 /* Starts or polls a survey. If none is running, or `restart` is set, starts a new one and returns
  * 0. Otherwise copies the surveyed nodes to `out` and returns their number. The survey ends a few
  * seconds after the last call. Call it between the core's steps. */

@@ -209,8 +209,9 @@ static const char *unheard_reason(const struct fc_catch_up *run, const struct fc
         return "has newer versions, which have not arrived";
     if (node->state == FC_SURVEY_BEHIND && run->result != FC_SURVEY_COMPLETE)
         return "holds less than this node";
-    /* The states up to FC_SURVEY_ASKED are "silent" and "asked". */
-    return node->state <= FC_SURVEY_ASKED && !node->same_operator ? "has not answered" : NULL;
+    if (!fc_survey_has_answered(node) && !node->same_operator)
+        return "has not answered";
+    return NULL;
 }
 
 void fc_catch_up_print_unconfirmed(const struct fc_cli *cli, const struct fc_catch_up *run,
