@@ -8,14 +8,14 @@
  * been deleted or restricted, the source is paused. This pause is provisional, because the portal
  * may have withdrawn those entries itself: the next harvest decides.
  *
- * The second point is in a harvest, after the download and before anything is published. That check
- * is repeated in each harvest until one has read the whole source.
+ * The second point is in a harvest, after the download and before anything is published
+ * (restore_risks.h). That check is repeated in each harvest until one has read the whole source.
  *
  * Errors are those of files and of calls to the node. */
 #ifndef FC_NODE_INGEST_HARVEST_RESTORED_SOURCE_H
 #define FC_NODE_INGEST_HARVEST_RESTORED_SOURCE_H
 
-#include "node/ingest/harvest/ownership.h"
+#include "node/ingest/harvest/restore_risks.h"
 
 /* Call this if no peer could confirm that the restored feed is current. Pauses and saves the source
  * if it is set to make everything public that its token or password can read. */
@@ -28,29 +28,6 @@ FC_MUST_USE enum fc_err fc_restored_source_compare(const struct fc_home *home,
                                                    struct fc_client *client,
                                                    const struct fc_hash *participant,
                                                    struct fc_source *source);
-
-struct fc_restore_risks { /* all zero: none */
-    /* Whether the node could decrypt the participant's restricted offers. If not, an entry in
-     * `deleted` may only have become restricted. */
-    bool is_certain;
-    struct fc_harvest_names deleted; /* the keys of deleted entries that it would bring back */
-};
-
-void fc_restore_risks_finish(struct fc_restore_risks *risks);
-
-/* The comparison in a harvest: finds the deleted entries that the source would bring back. The
- * other two risks are already in `ownership`, as `disclosed` and `regrouped`. Changes nothing on
- * disk. */
-FC_MUST_USE enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
-                                              const struct fc_ownership *ownership,
-                                              struct fc_restore_risks *risks);
-
-/* Describes the risks in a clause such as "it would bring back 1 entry deleted since the backup",
- * or writes "" if there are none. The risks in the bit mask `ignored` are left out. Returns the
- * mask of the risks that were described. */
-unsigned fc_restore_risks_describe(const struct fc_restore_risks *risks,
-                                   const struct fc_ownership *ownership, unsigned ignored,
-                                   char out[FC_SOURCE_TEXT_BYTES]);
 
 /* Pauses the source if the operator has not accepted all of the risks, or else resumes it, and
  * stores that. */
