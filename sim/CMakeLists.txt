@@ -1,5 +1,5 @@
 # The program fedcat-sim: the same protocol code under a virtual clock and network.
-file(GLOB sources CONFIGURE_DEPENDS */*.c)
+file(GLOB sources CONFIGURE_DEPENDS */*.c run/*/*.c)
 # The scenarios that come with the program: within it, and as files to start one's own from.
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/*.yaml)
 set(number 0)

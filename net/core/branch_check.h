@@ -8,7 +8,7 @@
 #define FC_NET_CORE_BRANCH_CHECK_H
 
 #include "net/core/core.h"
-#include "store/core/replica/load_differences.h"
+#include "store/core/replica/updates/load_differences.h"
 
 struct fc_session;
 struct fc_wire_nodes;

@@ -15,7 +15,7 @@
 #include "node/control/cli/rules_client.h"
 #include "node/governance/issuers_proposal.h"
 #include "node/governance/member_section_proposal.h"
-#include "node/governance/ruleset_proposal.h"
+#include "node/governance/summary/ruleset_proposal.h"
 #include "node/os/terminal.h"
 #include "store/core/record/rule.h"
 #include "store/core/rules/privacy.h"

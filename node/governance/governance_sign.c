@@ -2,11 +2,11 @@
 #include <stdlib.h>
 
 #include "node/control/cli/output_files.h"
-#include "node/governance/duplicates.h"
+#include "node/governance/summary/duplicates.h"
 #include "node/governance/entry_preview.h"
 #include "node/governance/governance.h"
-#include "node/governance/no_effect.h"
-#include "node/governance/record_summary.h"
+#include "node/governance/summary/no_effect.h"
+#include "node/governance/summary/record_summary.h"
 #include "node/governance/records_age.h"
 #include "node/governance/rotation_guard.h"
 #include "node/governance/signature_tally.h"

@@ -1,7 +1,7 @@
 #include "node/governance/issuers_proposal.h"
 
 #include "node/governance/governance.h"
-#include "node/governance/issuers_text.h"
+#include "node/governance/summary/issuers_text.h"
 #include "store/core/record/rule.h"
 
 struct proposal {

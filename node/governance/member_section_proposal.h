@@ -3,7 +3,7 @@
 #ifndef FC_NODE_GOVERNANCE_MEMBER_SECTION_PROPOSAL_H
 #define FC_NODE_GOVERNANCE_MEMBER_SECTION_PROPOSAL_H
 
-#include "node/governance/member_sections.h"
+#include "node/governance/summary/member_sections.h"
 
 struct fc_member_section_proposal {
     struct fc_cli *cli;

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "node/governance/governance.h"
-#include "node/governance/record_summary.h"
 #include "node/governance/signed_decisions.h"
+#include "node/governance/summary/record_summary.h"
 #include "store/core/ledger/lapse.h"
 #include "store/util/pack.h"
 

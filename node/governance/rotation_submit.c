@@ -3,8 +3,8 @@
 
 #include "node/control/cli/client.h"
 #include "node/governance/ledger_load.h"
-#include "node/governance/no_effect.h"
 #include "node/governance/rotation_guard.h"
+#include "node/governance/summary/no_effect.h"
 
 /* Adds a record to the command's own copy of the ledger. A refusal is ignored here, because the
  * node decides when the record is submitted. */

@@ -161,7 +161,7 @@ void fc_countries_warn_of_missing(struct fc_run *run);
 /* Warns if `hubs_by: country` gives an initial node no hub, or more than a node can name. */
 void fc_countries_warn_of_hubs(struct fc_run *run);
 
-/* sim/run/fault_underlay.c */
+/* sim/run/faults/fault_underlay.c */
 /* Chooses the sites or edges of a fault, and lists the nodes there. FC_E_ARG, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *fault,
                                                struct fc_topology_fault *why);
@@ -173,7 +173,7 @@ void fc_fault_end_outages(struct fc_run *run);
 /* Warns if routes of other nodes pass through the sites that a partition or isolation separates. */
 void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *fault);
 
-/* sim/run/fault_node.c */
+/* sim/run/faults/fault_node.c */
 /* Unless a fault keeps it down; later, when it cannot be let in yet. */
 void fc_run_start(struct fc_run *run, uint32_t node);
 /* Several faults may keep a node down; it is back when the last lets go. */
@@ -193,7 +193,7 @@ void fc_event_accepted(struct fc_run *run, uint32_t node, uint32_t from, uint32_
 void fc_event_life(struct fc_run *run, uint32_t node, bool up);
 void fc_event_fault(struct fc_run *run, const char *kind, const struct fc_active_fault *fault);
 
-/* sim/run/conclude.c: fills the summary, and writes it where that was asked for. FC_E_NOMEM,
+/* sim/run/driver/conclude.c: fills the summary, and writes it where that was asked for. FC_E_NOMEM,
  * FC_E_IO, FC_E_FULL, with a line. */
 FC_MUST_USE enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *start,
                                         struct fc_summary *summary);
@@ -201,7 +201,7 @@ FC_MUST_USE enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_resu
 /* Rows of a replica now, mean; whole nodes only. */
 double fc_run_rows(const struct fc_run *run);
 
-/* sim/run/files.c: the files of results, into the directory that was asked for. FC_E_IO, FC_E_FULL,
+/* sim/run/driver/files.c: the files of results, into the directory that was asked for. FC_E_IO, FC_E_FULL,
  * FC_E_NOMEM, with a line. */
 FC_MUST_USE enum fc_err fc_run_write(struct fc_run *run, const struct fc_summary *summary);
 
@@ -244,13 +244,13 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
 /* By then all clocks have come to where others were ahead of them. */
 uint64_t fc_fault_due_us(const struct fc_run *run);
 
-/* sim/run/fault_machine.c */
+/* sim/run/faults/fault_machine.c */
 void fc_fault_free_snapshots(struct fc_active_fault *fault);
 
-/* sim/run/churn.c */
+/* sim/run/faults/churn.c */
 void fc_churn_alarm(struct fc_run *run, uint32_t churner);
 
-/* sim/run/fault.c */
+/* sim/run/faults/fault.c */
 enum fc_err fc_fault_begin_all(struct fc_run *run);
 void fc_fault_alarm(struct fc_run *run, enum fc_action action, uint32_t number);
 void fc_fault_end_all(struct fc_run *run); /* the network is whole, all are up */
@@ -305,7 +305,7 @@ void fc_promise_broken(struct fc_run *run, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 void fc_promise_finish(struct fc_run *run);
 
-/* sim/run/limit_warnings.c: warnings about limits that were reached */
+/* sim/run/driver/limit_warnings.c: warnings about limits that were reached */
 /* The nodes' `limit` callback; `ctx` is the run. */
 void fc_run_limit(void *ctx, const char *code, uint64_t value);
 void fc_run_network_limits(struct fc_run *run);
@@ -326,7 +326,7 @@ FC_MUST_USE enum fc_err fc_names_select(struct fc_run *run);
 void fc_names_print(const struct fc_run *run, const char *line);
 void fc_names_copy(const struct fc_run *run, const char *message, char *out, size_t out_bytes);
 
-/* sim/run/probe.c */
+/* sim/run/driver/probe.c */
 void fc_probe(struct fc_run *run);
 
 #endif

@@ -249,7 +249,7 @@ struct fc_scenario {
     struct fc_bootstrap_spec bootstrap;
     uint64_t run_us;     /* `run: for` */
     uint64_t settle_us;  /* at most so long after it until all have converged; 120 s */
-    bool probe;          /* then check links, bootstrap lists and the broadcast: sim/run/probe.c */
+    bool probe;          /* then check links, bootstrap lists and the broadcast: sim/run/driver/probe.c */
     uint64_t measure_us; /* `measure: from`: figures are of deltas published from then on */
     struct fc_expect_spec expect;
     char **small; /* assignments that make it a matter of seconds */

@@ -5,7 +5,7 @@
 static bool is_new_to_feed_1(const struct fc_replica_row *row, const struct fc_head *head);
 
 #define is_new_to_feed NUMBERED(is_new_to_feed)
-#include "store/core/replica/accept_head.c" // NOLINT(bugprone-suspicious-include)
+#include "store/core/replica/updates/accept_head.c" // NOLINT(bugprone-suspicious-include)
 
 static bool is_new_to_feed_1(const struct fc_replica_row *row, const struct fc_head *head)
 {

@@ -9,4 +9,4 @@ static bool is_in_one_part_1(struct fc_run *run)
 }
 
 #define is_in_one_part NUMBERED(is_in_one_part)
-#include "sim/run/probe.c" // NOLINT(bugprone-suspicious-include)
+#include "sim/run/driver/probe.c" // NOLINT(bugprone-suspicious-include)

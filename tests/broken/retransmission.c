@@ -8,4 +8,4 @@ static void await_retransmissions_1(struct fc_run *run)
 }
 
 #define await_retransmissions NUMBERED(await_retransmissions)
-#include "sim/run/probe.c" // NOLINT(bugprone-suspicious-include)
+#include "sim/run/driver/probe.c" // NOLINT(bugprone-suspicious-include)

@@ -2,4 +2,4 @@
 #include "store/core/replica/priv.h"
 
 #define FC_E_ROOT FC_OK
-#include "store/core/replica/apply.c"
+#include "store/core/replica/updates/apply.c"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "store/util/url.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -2,7 +2,7 @@
  * not has no issuers, and says why. */
 #include <stdlib.h>
 
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/issuers.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

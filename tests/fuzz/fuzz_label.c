@@ -2,8 +2,8 @@
  * that is taken out of its document has the same digest by itself. */
 #include <stdlib.h>
 
+#include "store/derived/offers/issuers/register_row.h"
 #include "store/derived/offers/label.h"
-#include "store/derived/offers/register_row.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -2,8 +2,8 @@
  * One that does not has no items, and says why. A normalised value stays as it is. */
 #include <stdlib.h>
 
-#include "store/derived/offers/identities.h"
-#include "store/derived/offers/mirrors.h"
+#include "store/derived/offers/issuers/identities.h"
+#include "store/derived/offers/issuers/mirrors.h"
 #include "store/util/append.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

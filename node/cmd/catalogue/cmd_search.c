@@ -11,7 +11,7 @@
 #include "node/control/cli/client_offers.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/entry_warnings.h"
-#include "node/control/rpc/search_reasons.h"
+#include "node/control/rpc/search/search_reasons.h"
 #include "node/formats/vc_jwt/credential.h"
 #include "node/http/rows/fact_rows.h"
 #include "node/http/v1/search_form.h"

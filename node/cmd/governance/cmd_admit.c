@@ -1,6 +1,6 @@
 #include "node/control/cli/cli.h"
 #include "node/governance/admission.h"
-#include "node/governance/duplicates.h"
+#include "node/governance/summary/duplicates.h"
 #include "node/governance/governance.h"
 
 /* `admit`: a governor turns applications into certificates. */

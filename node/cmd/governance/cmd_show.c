@@ -4,7 +4,7 @@
 #include "node/control/cli/cli.h"
 #include "node/governance/entry_preview.h"
 #include "node/governance/governance.h"
-#include "node/governance/record_summary.h"
+#include "node/governance/summary/record_summary.h"
 #include "store/util/os/file.h"
 
 /* `show FILE`: what a file of records says, and who signed. */

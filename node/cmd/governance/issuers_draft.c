@@ -7,7 +7,7 @@
 #include "node/cmd/governance/issuers.h"
 #include "node/formats/vc_jwt/public_keys.h"
 #include "node/governance/governance.h"
-#include "node/governance/issuers_text.h"
+#include "node/governance/summary/issuers_text.h"
 #include "store/core/rules/section.h"
 
 /* How much of a proposed list `fedcat review` shows in releases 0.3 and 0.4. */

@@ -1,7 +1,7 @@
 /* `fedcat rules issuer list`: prints the issuers that the federation currently trusts. */
 #include "node/cmd/governance/issuers.h"
 #include "node/governance/governance.h"
-#include "node/governance/issuers_text.h"
+#include "node/governance/summary/issuers_text.h"
 
 enum fc_exit fc_issuers_exit_status(const struct fc_issuers *issuers)
 {

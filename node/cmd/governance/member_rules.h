@@ -4,7 +4,7 @@
 #define FC_NODE_CMD_GOVERNANCE_MEMBER_RULES_H
 
 #include "node/cmd/governance/issuers.h"
-#include "node/governance/member_sections.h"
+#include "node/governance/summary/member_sections.h"
 
 /* The command line. The members that `rules issuer` has too are in `common`, whose `issuer` is the
  * member as it was typed. */

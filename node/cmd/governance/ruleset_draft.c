@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "node/governance/governance.h"
-#include "node/governance/ruleset_proposal.h"
+#include "node/governance/summary/ruleset_proposal.h"
 #include "store/core/rules/section.h"
 #include "store/derived/rules/ruleset_file.h"
 #include "store/util/os/file.h"

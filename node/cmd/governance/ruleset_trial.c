@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "node/governance/ruleset_proposal.h"
+#include "node/governance/summary/ruleset_proposal.h"
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
 #include "store/derived/rules/document_validator.h"

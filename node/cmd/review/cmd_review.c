@@ -3,10 +3,10 @@
  * governors, in HOME/to-sign.fcr or --out (`path` below). With --records there is no node: only the
  * FILE arguments are reviewed, and everything goes to --out.
  *
- * An item (node/governance/review_queue.h) is one record to sign: a charter, or a "decision", which
- * is a certificate, revocation or takedown. Its `tally` counts its signatures, and it is "complete"
- * when it has enough. It is `named` if it came from a FILE argument. The "terms" are the validity
- * and quotas of new certificates, as set by --days and the like. */
+ * An item (node/governance/review/review_queue.h) is one record to sign: a charter, or a
+ * "decision", which is a certificate, revocation or takedown. Its `tally` counts its signatures,
+ * and it is "complete" when it has enough. It is `named` if it came from a FILE argument. The
+ * "terms" are the validity and quotas of new certificates, as set by --days and the like. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -20,8 +20,8 @@
 #include "node/governance/entry_preview.h"
 #include "node/governance/member_client.h"
 #include "node/governance/own_keys.h"
-#include "node/governance/review_outcome.h"
-#include "node/governance/review_queue.h"
+#include "node/governance/review/review_outcome.h"
+#include "node/governance/review/review_queue.h"
 #include "node/governance/signed_decisions.h"
 #include "node/governance/signing.h"
 #include "node/state/pending/contacts.h"

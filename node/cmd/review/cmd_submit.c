@@ -5,7 +5,7 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/mistyped_option.h"
-#include "node/governance/record_summary.h"
+#include "node/governance/summary/record_summary.h"
 #include "node/governance/rotation_guard.h"
 #include "store/util/os/file.h"
 

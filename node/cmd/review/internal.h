@@ -1,7 +1,7 @@
 /* Internal interfaces of `fedcat review`, with which a governor signs what is pending.
  *
- * A review (node/governance/review_queue.h) is a list of items, and those marked `chosen` get
- * signed. Each item is one record: a draft of the next charter, or a "decision", which is a
+ * A review (node/governance/review/review_queue.h) is a list of items, and those marked `chosen`
+ * get signed. Each item is one record: a draft of the next charter, or a "decision", which is a
  * certificate, revocation or takedown. A record is "complete" when it has enough signatures.
  *
  * Replacing the charter is called a rotation. The new charter lists the decisions that stay in
@@ -10,7 +10,7 @@
 #define FC_NODE_CMD_REVIEW_INTERNAL_H
 
 #include "node/governance/own_keys.h"
-#include "node/governance/review_queue.h"
+#include "node/governance/review/review_queue.h"
 #include "node/governance/rotation_guard.h"
 
 /* -- cmd_applications.c, cmd_submit.c ---------------------------------------------------------- */

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_REVIEW_REVIEW_OUTPUT_H
 #define FC_NODE_CMD_REVIEW_REVIEW_OUTPUT_H
 
-#include "node/governance/review_queue.h"
+#include "node/governance/review/review_queue.h"
 
 /* Prints the numbered list of items. */
 void fc_review_print(const struct fc_cli *cli, const struct fc_review *review,

@@ -1,6 +1,6 @@
 #include "node/cmd/review/review_readmissions.h"
 
-#include "node/governance/review_queue.h"
+#include "node/governance/review/review_queue.h"
 #include "store/core/ledger/preview.h"
 
 /* Marks as readmissions the participant's certificates that are newer than the revocation. `g`

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_CMD_REVIEW_REVIEW_READMISSIONS_H
 #define FC_NODE_CMD_REVIEW_REVIEW_READMISSIONS_H
 
-#include "node/governance/review_queue.h"
+#include "node/governance/review/review_queue.h"
 
 /* Marks the certificates that lift a revocation, be it in force or in this review. */
 void fc_review_find_readmissions(struct fc_review *review, const struct fc_ledger *ledger);

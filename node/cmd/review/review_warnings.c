@@ -3,8 +3,8 @@
  * items. */
 #include "node/cmd/review/internal.h"
 
-#include "node/governance/duplicates.h"
 #include "node/governance/records_age.h"
+#include "node/governance/summary/duplicates.h"
 #include "store/core/ledger/numbers.h"
 
 /* Fills in the item's `duplicates` and `shared_site` as lines of text, and `conflicts` with the

@@ -1,4 +1,4 @@
-/* Asks a node for a list of trusted issuers (store/derived/offers/issuers.h).
+/* Asks a node for a list of trusted issuers (store/derived/offers/issuers/issuers.h).
  *
  * These functions fail only if the call fails or memory runs out. A list that is absent,
  * unavailable or malformed is not a failure: `out->state` says which it is, and `error` gets a
@@ -7,7 +7,7 @@
 #define FC_NODE_CONTROL_CLI_ISSUERS_CLIENT_H
 
 #include "node/control/cli/client.h"
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/issuers.h"
 
 /* Fetches one version of the list, whether or not it is in force. A version is identified by the
  * hash of its manifest, which lists the pieces that its data is stored in. */

@@ -4,8 +4,8 @@
 #define FC_NODE_CONTROL_CLI_REGISTERS_CLIENT_H
 
 #include "node/control/cli/client.h"
-#include "store/derived/offers/mirrors.h"
-#include "store/derived/offers/register_row.h"
+#include "store/derived/offers/issuers/mirrors.h"
+#include "store/derived/offers/issuers/register_row.h"
 
 struct fc_holder_request {
     const struct fc_register_row *row;

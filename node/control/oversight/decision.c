@@ -19,7 +19,7 @@
 
 #include "store/core/ledger/preview.h"
 #include "store/core/proof/proof.h"
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/issuers.h"
 #include "store/derived/rules/ruleset_encoding.h"
 #include "store/util/sorted.h"
 

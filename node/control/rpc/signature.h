@@ -9,7 +9,7 @@
 
 #include "node/formats/vc_jwt/did_choice.h"
 #include "node/formats/vc_proofs/credential_status.h"
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/issuers.h"
 
 struct fc_query_result;
 

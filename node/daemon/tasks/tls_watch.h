@@ -2,7 +2,7 @@
 #ifndef FC_NODE_DAEMON_TASKS_TLS_WATCH_H
 #define FC_NODE_DAEMON_TASKS_TLS_WATCH_H
 
-#include "node/http/server/tls_files.h"
+#include "node/http/sockets/tls_files.h"
 #include "node/state/config/log.h"
 
 struct fc_tls_watch { /* set `log`, and zero the rest */

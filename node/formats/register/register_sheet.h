@@ -8,7 +8,7 @@
 #include "node/formats/sheet/model.h"
 #include "node/formats/sheet/sheet.h"
 #include "node/formats/table/writer.h"
-#include "store/derived/offers/register_row.h"
+#include "store/derived/offers/issuers/register_row.h"
 
 enum fc_register_column {
     FC_REGISTER_HOLDER,

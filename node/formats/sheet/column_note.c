@@ -3,8 +3,8 @@
 #include <stdio.h>
 
 #include "node/formats/sheet/durations.h"
-#include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service.h"
+#include "node/formats/sheet/words/partial_match.h"
 #include "store/util/ascii.h"
 #include "store/util/text.h"
 

@@ -4,8 +4,8 @@
 #define FC_NODE_FORMATS_SHEET_COLUMN_NOTE_H
 
 #include "node/formats/sheet/headings.h"
-#include "node/formats/sheet/local.h"
-#include "node/formats/sheet/price_words.h"
+#include "node/formats/sheet/words/local.h"
+#include "node/formats/sheet/words/price_words.h"
 
 struct fc_sheet_note {
     char currency[4];          /* may be "" */

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_FORMATS_SHEET_DURATIONS_H
 #define FC_NODE_FORMATS_SHEET_DURATIONS_H
 
-#include "node/formats/sheet/local.h"
+#include "node/formats/sheet/words/local.h"
 
 /* Reads a whole number of days, weeks, months or years, in any language: "3 Jahre". */
 bool fc_sheet_read_duration(struct fc_span text, char out[FC_LOCAL_BYTES]);

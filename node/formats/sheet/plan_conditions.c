@@ -1,9 +1,9 @@
 /* Reads the conditions in the brackets after a charge, which are separated by commas. Most are a
  * keyword and a value. The value's form tells "from 2028-01-01" and "from 50 GB" apart. */
 #include "node/formats/sheet/durations.h"
-#include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/plan.h"
-#include "node/formats/sheet/site_text.h"
+#include "node/formats/sheet/words/partial_match.h"
+#include "node/formats/sheet/words/site_text.h"
 #include "store/model/price/unit.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"

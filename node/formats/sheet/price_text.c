@@ -2,8 +2,8 @@
 
 #include <stdio.h>
 
-#include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service.h"
+#include "node/formats/sheet/words/partial_match.h"
 #include "store/util/ascii.h"
 
 enum { PRICE_WORDS = 16 }; /* more are a sentence, in which a search for phrases would be slow */

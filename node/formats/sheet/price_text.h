@@ -2,8 +2,8 @@
 #ifndef FC_NODE_FORMATS_SHEET_PRICE_TEXT_H
 #define FC_NODE_FORMATS_SHEET_PRICE_TEXT_H
 
-#include "node/formats/sheet/local.h"
-#include "node/formats/sheet/price_words.h"
+#include "node/formats/sheet/words/local.h"
+#include "node/formats/sheet/words/price_words.h"
 
 struct fc_sheet_price {
     char amount[FC_LOCAL_BYTES]; /* as it was typed, with its currency: "9,99 €" */

@@ -6,8 +6,8 @@
  * things that are bought singly, such as "server" or "device". */
 #include <stdio.h>
 
-#include "node/formats/sheet/partial_match.h"
 #include "node/formats/sheet/service.h"
+#include "node/formats/sheet/words/partial_match.h"
 #include "store/util/ascii.h"
 
 enum { COUNT_DIGITS = 9 };

@@ -4,11 +4,11 @@
 #ifndef FC_NODE_FORMATS_SHEET_SERVICE_H
 #define FC_NODE_FORMATS_SHEET_SERVICE_H
 
-#include "node/formats/sheet/country_names.h"
 #include "node/formats/sheet/price_text.h"
 #include "node/formats/sheet/reading.h"
 #include "node/formats/sheet/service_terms.h"
-#include "node/formats/sheet/service_words.h"
+#include "node/formats/sheet/words/country_names.h"
+#include "node/formats/sheet/words/service_words.h"
 
 /* One element of the list in a cell (or its whole text, if the field is not a list), with the
  * context needed to parse it and report problems. */

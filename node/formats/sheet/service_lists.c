@@ -4,7 +4,7 @@
  * is three items. But "ISO 27001, in progress" must not become a claim to that certificate, nor
  * "Acme, Inc." two companies. */
 #include "node/formats/sheet/service.h"
-#include "node/formats/sheet/site_text.h"
+#include "node/formats/sheet/words/site_text.h"
 #include "store/util/ascii.h"
 
 enum {

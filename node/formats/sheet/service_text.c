@@ -2,7 +2,7 @@
  * of cells. Properties are matched by their local names, so that any vocabulary will do. A string
  * such as " issuedBy auditor " lists the accepted names, with a space on each side. */
 #include "node/formats/sheet/plan.h"
-#include "node/formats/sheet/site_text.h"
+#include "node/formats/sheet/words/site_text.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/append.h"

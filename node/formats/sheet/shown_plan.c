@@ -3,7 +3,7 @@
  * write them, so that other documents keep the cells that the exports of earlier releases have. */
 #include "node/formats/sheet/durations.h"
 #include "node/formats/sheet/plan.h"
-#include "node/formats/sheet/site_text.h"
+#include "node/formats/sheet/words/site_text.h"
 #include "store/rdf/graph/names.h"
 
 #define SCHEMA FC_SERVICE_SCHEMA

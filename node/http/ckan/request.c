@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "store/util/ascii.h"
 #include "store/util/json/view.h"
 #include "store/util/pack.h"

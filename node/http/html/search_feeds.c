@@ -10,7 +10,7 @@
 #include "node/http/html/pages.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "node/http/v1/search_form.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"

@@ -14,7 +14,7 @@
 #include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/http.h"
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 #include "store/util/date.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "node/http/i18n/markup.h"
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "store/core/record/entry.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"

@@ -18,10 +18,10 @@
  *   nobody falls asleep any more: whoever refuses to wake a call says so on the connection's own
  *   thread.
  * - Its own threads may sleep while clients wait: it works on ours
- * (node/http/server/worker_threads.h).
+ * (node/http/sockets/worker_threads.h).
  * - It takes a bare LF for a line's end and hides what follows a NUL, and its own strict level
  *   answers a missing Host with two heads: what of a request's head is refused is decided in
- *   node/http/server/framing.h, from where its parts lie in the library's buffer.
+ *   node/http/syntax/framing.h, from where its parts lie in the library's buffer.
  * - With 304 it sends no body, and as Content-Length that of the response which it was given. Where
  *   that has none it would send the last chunk of a body, which a client takes for the beginning of
  *   its next answer: such a 304 goes without chunks, and ends its connection.
@@ -34,7 +34,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "node/http/server/framing.h"
+#include "node/http/syntax/framing.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/origin.h"
 #include "node/os/clock.h"

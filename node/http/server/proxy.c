@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/server/forwarded.h"
 #include "node/http/server/inside.h"
+#include "node/http/syntax/forwarded.h"
 #include "node/os/address.h"
 #include "store/util/url.h"
 

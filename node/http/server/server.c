@@ -8,7 +8,7 @@
 
 #include "node/http/auth/oidc_client.h"
 #include "node/http/server/inside.h"
-#include "node/http/server/listen.h"
+#include "node/http/sockets/listen.h"
 #include "node/os/clock.h"
 
 enum {

@@ -8,7 +8,7 @@
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/http/server/privacy.h"
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "node/http/v1/cursor.h"
 #include "node/http/v1/v1.h"
 #include "node/state/conditions/board.h"

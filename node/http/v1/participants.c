@@ -7,11 +7,11 @@
 #include "node/control/rpc/withheld.h"
 #include "node/http/rows/sources.h"
 #include "node/http/server/privacy.h"
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "node/http/v1/v1.h"
 #include "store/core/ledger/pins.h"
 #include "store/core/ledger/preview.h"
-#include "store/derived/offers/identities.h"
+#include "store/derived/offers/issuers/identities.h"
 #include "store/derived/strays/strays.h"
 #include "store/search/read/entry_counts.h"
 

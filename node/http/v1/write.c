@@ -12,7 +12,7 @@
 #include "node/formats/input/documents.h"
 #include "node/http/server/keyless_members.h"
 #include "node/http/server/rules.h"
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "node/http/v1/label_losses.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"

@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "node/formats/input/documents.h"
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "node/http/xfsc/xfsc.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"

@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_REGISTER_OFFER_LOOKUP_H
 
 #include "node/ingest/register/holders.h"
-#include "store/derived/offers/register_row.h"
+#include "store/derived/offers/issuers/register_row.h"
 #include "store/util/hash_map.h"
 
 /* A register may name an offer by its key, or by its subject: the IRI of what the document

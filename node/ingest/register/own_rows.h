@@ -4,7 +4,7 @@
 #define FC_NODE_INGEST_REGISTER_OWN_ROWS_H
 
 #include "node/ingest/publish/batch.h"
-#include "store/derived/offers/register_row.h"
+#include "store/derived/offers/issuers/register_row.h"
 
 struct fc_own_row {
     struct fc_register_row row; /* if the row is not readable, only its key is set */

@@ -5,7 +5,7 @@
 #include "node/formats/register/register_sheet.h"
 #include "node/ingest/import/import.h"
 #include "node/ingest/register/own_rows.h"
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/issuers.h"
 
 enum fc_register_change {
     FC_REGISTER_FAILED,

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_INGEST_REGISTER_ROW_KEY_H
 #define FC_NODE_INGEST_REGISTER_ROW_KEY_H
 
-#include "store/derived/offers/register_row.h"
+#include "store/derived/offers/issuers/register_row.h"
 
 #define FC_ROW_KEY_PREFIX "urn:fedcat:register:"
 enum { FC_ROW_KEY_HASH_BYTES = 16 };

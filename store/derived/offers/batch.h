@@ -12,7 +12,7 @@
 #define FC_STORE_DERIVED_OFFERS_BATCH_H
 
 #include "store/derived/offers/checks.h"
-#include "store/derived/offers/rows.h"
+#include "store/derived/offers/tables/rows.h"
 
 /* The results of one batch. Zero it before its first use; it can be reused until it is finished. */
 struct fc_offer_batch {

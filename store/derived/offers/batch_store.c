@@ -12,7 +12,7 @@
 #include "store/derived/offers/batch.h"
 #include "store/derived/offers/evidence.h"
 #include "store/derived/offers/kept_lists.h"
-#include "store/derived/offers/periods.h"
+#include "store/derived/offers/tables/periods.h"
 #include "store/index/postings/supplements.h"
 
 enum {

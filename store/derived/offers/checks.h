@@ -4,7 +4,7 @@
 #ifndef FC_STORE_DERIVED_OFFERS_CHECKS_H
 #define FC_STORE_DERIVED_OFFERS_CHECKS_H
 
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/issuers.h"
 
 struct fc_issuer_checks {
     /* Verifies that one of the issuer's keys signed the credential, and reads its period of

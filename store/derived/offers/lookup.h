@@ -8,8 +8,8 @@
 #ifndef FC_STORE_DERIVED_OFFERS_LOOKUP_H
 #define FC_STORE_DERIVED_OFFERS_LOOKUP_H
 
-#include "store/derived/offers/identities.h"
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/identities.h"
+#include "store/derived/offers/issuers/issuers.h"
 #include "store/model/description/attestation.h"
 #include "store/model/description/supplement.h"
 

@@ -1,6 +1,6 @@
 #include "store/derived/offers/run.h"
 
-#include "store/derived/offers/names.h"
+#include "store/derived/offers/tables/names.h"
 enum { WATCHED_PAGE_BITS = 6 };
 
 enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,

@@ -11,11 +11,11 @@
 #define FC_STORE_DERIVED_OFFERS_RUN_H
 
 #include "store/derived/offers/checks.h"
-#include "store/derived/offers/holder_match.h"
-#include "store/derived/offers/layer.h"
-#include "store/derived/offers/mirrors.h"
-#include "store/derived/offers/names.h"
-#include "store/derived/offers/pages.h"
+#include "store/derived/offers/issuers/holder_match.h"
+#include "store/derived/offers/issuers/mirrors.h"
+#include "store/derived/offers/tables/layer.h"
+#include "store/derived/offers/tables/names.h"
+#include "store/derived/offers/tables/pages.h"
 #include "store/util/hash_map.h"
 
 /* Changes that call for further jobs. The documents in `docs` need a job, and so does every

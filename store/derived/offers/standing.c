@@ -1,8 +1,8 @@
 #include "store/derived/offers/standing.h"
 
 #include "store/core/local/imposed_keys.h"
-#include "store/derived/offers/mirrors.h"
-#include "store/derived/offers/periods.h"
+#include "store/derived/offers/issuers/mirrors.h"
+#include "store/derived/offers/tables/periods.h"
 #include "store/util/sorted.h"
 
 enum { SILENT_HEARTBEATS = 3 }; /* as `fedcat participants` counts */

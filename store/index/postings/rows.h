@@ -49,7 +49,7 @@ enum fc_index_row {
     FC_INDEX_VERDICTS = 'J',        /* see store/index/postings/verdict_rows.h */
     FC_INDEX_SUPPLEMENT = 'O',      /* see store/index/postings/supplements.h */
     FC_INDEX_PARTS = 'Q',           /* see store/index/postings/part_rows.h */
-    FC_INDEX_OFFERS = 'E',          /* see store/derived/offers/rows.h */
+    FC_INDEX_OFFERS = 'E',          /* see store/derived/offers/tables/rows.h */
     FC_INDEX_ARRIVED = 'M',         /* see store/search/views/arrival.c */
     FC_INDEX_PROVIDER_NUMBER = 'V', /* number -> a provider */
     FC_INDEX_PROVIDER = 'U',        /* H(provider) -> its number, count of its documents */

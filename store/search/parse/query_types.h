@@ -92,7 +92,7 @@ enum fc_query_sort {
     FC_QUERY_BY_ATTRIBUTE,
     FC_QUERY_SORTS = FC_QUERY_BY_ATTRIBUTE + 2 * FC_ATTRIBUTES,
 };
-/* See store/search/run/collapse.h. fc_query_collapse says what FC_COLLAPSE_AUTO does. */
+/* See store/search/run/steps/collapse.h. fc_query_collapse says what FC_COLLAPSE_AUTO does. */
 enum fc_collapse { FC_COLLAPSE_NONE, FC_COLLAPSE_SERVICE, FC_COLLAPSE_PROVIDER, FC_COLLAPSE_AUTO };
 bool fc_collapse_find(struct fc_span name, enum fc_collapse *collapse); /* such as "service" */
 #define FC_QUERY_SORT_NAMES                                                                        \

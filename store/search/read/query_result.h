@@ -3,7 +3,7 @@
 #define FC_STORE_SEARCH_READ_QUERY_RESULT_H
 
 #include "store/core/replica/replica.h"
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/issuers.h"
 #include "store/derived/rules/verdict.h"
 #include "store/model/description/description.h"
 #include "store/model/description/document.h"

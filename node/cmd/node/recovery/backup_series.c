@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "node/cmd/node/recovery/backup_directory.h"
-#include "node/daemon/tasks/space_watch.h"
+#include "node/daemon/tasks/store/space_watch.h"
 #include "node/os/clock.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"

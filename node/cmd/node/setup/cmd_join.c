@@ -9,7 +9,7 @@
 #include "node/control/cli/passphrase.h"
 #include "node/governance/governance.h"
 #include "node/governance/identity.h"
-#include "node/governance/record_summary.h"
+#include "node/governance/summary/record_summary.h"
 #include "node/state/config/config.h"
 #include "node/state/pending/outbox.h"
 #include "store/core/ledger/ledger.h"

@@ -1,5 +1,5 @@
 /* The handler for ISSUERS, which lists the issuers that the governors' rules currently trust. */
-#include "store/derived/offers/issuers.h"
+#include "store/derived/offers/issuers/issuers.h"
 #include "node/control/rpc/call.h"
 
 enum fc_err fc_service_issuers(struct fc_call *call)

@@ -1,8 +1,8 @@
 /* The handlers that whoever keeps a register needs: ROW_HOLDERS, LINKED_DIGEST and MIRRORS. */
 #include "node/control/rpc/call.h"
-#include "store/derived/offers/holder_match.h"
+#include "store/derived/offers/issuers/holder_match.h"
+#include "store/derived/offers/issuers/mirrors.h"
 #include "store/derived/offers/lookup.h"
-#include "store/derived/offers/mirrors.h"
 
 static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
 {

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "node/daemon/tasks/upkeep.h"
+#include "node/daemon/tasks/signing/upkeep.h"
 #include "store/core/record/restricted.h"
 #include "store/core/rules/section.h"
 #include "tests/support/home.h"

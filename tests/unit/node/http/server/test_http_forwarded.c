@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "node/http/server/forwarded.h"
+#include "node/http/syntax/forwarded.h"
 
 static void says(const char *header, const char *name, const char *wanted)
 {

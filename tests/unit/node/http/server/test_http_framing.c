@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#include "node/http/server/framing.h"
+#include "node/http/syntax/framing.h"
 
 enum { HEAD_BYTES_MAX = 512 };
 

@@ -13,10 +13,10 @@
 
 #include <poll.h>
 
-#include "node/http/server/listen.h"
+#include "node/http/sockets/listen.h"
 #include "store/util/os/file.h"
 #include "tests/support/tempdir.h"
-#include "node/http/server/tls_files.h"
+#include "node/http/sockets/tls_files.h"
 
 static enum fc_err listen_on(const char *address, bool given, int *fd, struct fc_error *fault)
 {

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/server/text.h"
+#include "node/http/syntax/text.h"
 #include "store/util/url.h"
 
 static void decodes(const char *text, bool plus, const char *expected)

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "store/core/replica/workers.h"
+#include "store/core/replica/updates/workers.h"
 #include "tests/support/replica.h"
 #include "tests/support/rng.h"
 

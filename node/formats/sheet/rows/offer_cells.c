@@ -1,0 +1,159 @@
+#include "node/formats/sheet/rows/offer_cells.h"
+
+#include "node/formats/sheet/service.h"
+
+/* Two price columns are two plans, even if they have the same number. */
+static bool is_other_price(const struct fc_sheet_cell *a, const struct fc_sheet_cell *b)
+{
+    return a->row == b->row && a->column && a->column != b->column &&
+           a->column->meaning.field == FC_COL_PRICE;
+}
+
+/* Appends a copy of the cell to a list, unless the list already has an equal one. */
+static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **list,
+                        struct fc_sheet_cell cell)
+{
+    for (; *list; list = &(*list)->next)
+        if (strcmp((*list)->text, cell.text) == 0 && strcmp((*list)->link, cell.link) == 0 &&
+            !is_other_price(*list, &cell))
+            return;
+    *list = fc_sheet_alloc(model, sizeof cell);
+    if (*list)
+        **list = cell;
+}
+
+/* Fails an offer whose author seems to believe that this cell restricts who can see it, as with
+ * "no" under the heading "Public". No column does that, so the offer would be published to
+ * everyone. */
+static void check_audience(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
+{
+    /* `label` says whether the column's heading is about visibility. The check is skipped if the
+     * user has stated an audience with --for or --public. */
+    const enum fc_audience_label label = cell->column->audience_label;
+    if (reading->options->audience_stated || reading->failed ||
+        !fc_audience_asks_secrecy(label, fc_span_str(cell->text)))
+        return;
+    /* A placeholder such as "-" or "n/a" asks for nothing, except under a heading like "Public",
+     * where it may mean "no". A question mark does not count as a placeholder here. */
+    if (label != FC_LABEL_IS_PUBLIC && fc_local_is_placeholder(cell->text) && cell->text[0] != '?')
+        return;
+    fc_sheet_report(reading, cell, "audience", false,
+                    "\"%.60s\" suggests that this offer is not public, but no column restricts an "
+                    "offer: import such rows separately with --for GROUP. To publish them to "
+                    "everyone, clear the cell or import with --public",
+                    cell->text);
+}
+
+/* Sorts a row's cells into their slots. Those that do not describe a distribution are also added to
+ * `reading->merged`, which combines all rows of the offer. */
+static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *row)
+{
+    const struct fc_workbook *book = &reading->book;
+    const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row->index);
+    const struct fc_workbook_row *source = &book->rows[row->index];
+    for (size_t i = source->first; i < source->first + source->count; i++) {
+        const struct fc_cell *source_cell = &book->cells[i];
+        const struct fc_sheet_column *column = &layout->columns[source_cell->column];
+        struct fc_sheet_cell cell = {.column = column,
+                                     .row = row->index,
+                                     .text = fc_workbook_text(book, source_cell->text),
+                                     .link = fc_workbook_text(book, source_cell->link),
+                                     .kind = source_cell->kind,
+                                     .unit = source_cell->unit};
+        if (book->is_csv && source_cell->column >= book->rows[layout->heading_row].width) {
+            fc_sheet_report(reading, &cell, "invalid_offer", false,
+                            "the row has more cells than there are headings: put text that "
+                            "contains the separator in quotation marks");
+            return;
+        }
+
+        check_audience(reading, &cell);
+        /* Warn if a column that is not imported holds a status such as "discontinued". */
+        if (!column->is_imported && fc_sheet_find_status(cell.text))
+            fc_sheet_report(reading, &cell, "unclear_value", true,
+                            "\"%.60s\" is not imported, so the offer looks current: call the "
+                            "column \"Service status\"",
+                            cell.text);
+
+        /* The parsers for a service's values get ordinary spaces in place of no-break ones. */
+        if (column->is_imported && fc_sheet_is_service_value(column->meaning.field))
+            cell.text = fc_sheet_plain_spaces(&reading->model, cell.text);
+        if (column->is_imported)
+            append_cell(&reading->model, &row->cells[column->slot], cell);
+        if (column->is_imported && !fc_sheet_is_file_field(column->meaning.field))
+            append_cell(&reading->model, &reading->merged.cells[column->slot], cell);
+    }
+}
+
+bool fc_sheet_collect_cells(struct fc_sheet_reading *reading, const struct fc_sheet_group *group)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const size_t cells_bytes = reading->slot_count * sizeof(struct fc_sheet_cell *);
+    bool *present = fc_sheet_alloc(model, reading->slot_count * sizeof *present);
+    reading->rows = fc_sheet_alloc(model, group->count * sizeof *reading->rows);
+    reading->merged =
+        (struct fc_sheet_row){group->first, present, fc_sheet_alloc(model, cells_bytes)};
+    reading->row_count = 0;
+
+    /* An offer's rows may come from several worksheets. In `merged`, a slot is present if any of
+     * them has a column for it. */
+    for (size_t at = group->first; at && model->err == FC_OK; at = reading->next_rows[at]) {
+        struct fc_sheet_row *row = &reading->rows[reading->row_count++];
+        *row = (struct fc_sheet_row){at, fc_sheet_layout_of(reading, at)->has_column,
+                                     fc_sheet_alloc(model, cells_bytes)};
+        for (size_t i = 0; i < reading->slot_count; i++)
+            present[i] = present[i] || row->has_column[i];
+        if (row->cells)
+            collect_row(reading, row);
+    }
+    return model->err == FC_OK;
+}
+
+bool fc_sheet_any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field)
+{
+    for (size_t i = 0; i < reading->row_count; i++)
+        if (fc_sheet_cells_of(reading, &reading->rows[i], field))
+            return true;
+    return false;
+}
+
+void fc_sheet_set_default_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                                enum fc_sheet_field_id field, struct fc_sheet_cell *cells)
+{
+    int slot = fc_sheet_slot_of(reading, field);
+    const struct fc_sheet_slot temporary = {.field = field,
+                                            .heading = cells->column ? cells->column->heading : ""};
+    if (slot < 0 || !reading->merged.has_column[slot])
+        fc_sheet_apply_cells(reading, node, &temporary, cells);
+    else if (!reading->merged.cells[slot])
+        reading->merged.cells[slot] = cells;
+}
+
+void fc_sheet_set_default_text(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                               enum fc_sheet_field_id field, const struct fc_sheet_column *column,
+                               const char *text)
+{
+    struct fc_sheet_cell *cell = NULL;
+    append_cell(
+        &reading->model, &cell,
+        (struct fc_sheet_cell){.column = column,
+                               .row = reading->merged.index,
+                               .text = fc_sheet_copy_text(&reading->model, fc_span_str(text)),
+                               .link = ""});
+    if (cell)
+        fc_sheet_set_default_cells(reading, node, field, cell);
+}
+
+struct fc_sheet_cell *fc_sheet_take_cells(struct fc_sheet_reading *reading, int slot)
+{
+    struct fc_sheet_cell *all = NULL;
+    for (size_t i = 0; slot >= 0 && i < reading->row_count; i++) {
+        struct fc_sheet_cell **cells = &reading->rows[i].cells[slot];
+        for (; *cells; *cells = (*cells)->next) {
+            struct fc_sheet_cell cell = **cells;
+            cell.next = NULL;
+            append_cell(&reading->model, &all, cell);
+        }
+    }
+    return all;
+}

@@ -1,0 +1,296 @@
+#include "store/search/run/steps/collapse.h"
+
+#include <stdlib.h>
+
+#include "store/index/postings/facet_columns.h"
+#include "store/search/parse/machine_ranges.h"
+#include "store/search/read/dated_prices.h"
+#include "store/search/run/columns.h"
+#include "store/search/run/priv.h"
+#include "store/search/views/arrival.h"
+
+struct group {
+    uint64_t key;  /* a hash of the participant, and the column's value; 0 in a free slot */
+    uint32_t doc;  /* the best so far, as a joint number */
+    uint32_t rank; /* its place in the order by monthly cost; lower is better */
+    uint32_t size;
+};
+
+struct fc_collapsed {
+    struct group *groups; /* a hash table */
+    size_t capacity, count;
+    struct fc_docs *found; /* all matches, while the run has only those that are listed */
+    struct fc_docs *shown;
+};
+
+static struct group *slot_of(const struct fc_collapsed *collapsed, uint64_t key)
+{
+    size_t at = (size_t)((key * 0x9e3779b97f4a7c15U) >> 32) & (collapsed->capacity - 1);
+    while (collapsed->groups[at].key != 0 && collapsed->groups[at].key != key)
+        at = (at + 1) & (collapsed->capacity - 1);
+    return &collapsed->groups[at];
+}
+
+static bool grow(struct fc_collapsed *collapsed)
+{
+    enum { FIRST_CAPACITY = 4096 };
+    struct fc_collapsed larger = {.capacity = collapsed->capacity > 0 ? 4 * collapsed->capacity
+                                                                      : FIRST_CAPACITY};
+    larger.groups = calloc(larger.capacity, sizeof *larger.groups);
+    if (!larger.groups)
+        return false;
+    for (size_t i = 0; i < collapsed->capacity; i++)
+        if (collapsed->groups[i].key != 0)
+            *slot_of(&larger, collapsed->groups[i].key) = collapsed->groups[i];
+    free(collapsed->groups);
+    collapsed->groups = larger.groups;
+    collapsed->capacity = larger.capacity;
+    return true;
+}
+
+/* The state while the matches of one replica are grouped. */
+struct grouper {
+    struct fc_collapsed *collapsed;
+    struct fc_search_run *part;
+    enum fc_column column;
+    struct fc_docs *outdated;
+    const struct fc_dated_prices *dated;
+    bool has_feed; /* `feed` is that of `generation` */
+    uint32_t generation;
+    uint64_t feed;
+    struct fc_span facets; /* the row with the generations of `facets_page` */
+    uint32_t facets_page;
+};
+
+static enum fc_err find_feed(struct grouper *grouper, uint32_t generation)
+{
+    struct fc_index_generation of;
+    if (grouper->has_feed && grouper->generation == generation)
+        return FC_OK;
+    const enum fc_err err = fc_index_generation_get(grouper->part->txn, generation, &of);
+    grouper->has_feed = err == FC_OK;
+    grouper->generation = generation;
+    grouper->feed = err == FC_OK ? fc_get_be64(of.participant.b) : 0;
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+static enum fc_err is_newer(struct fc_search_run *run, uint32_t doc, uint32_t other, bool *out)
+{
+    uint64_t arrival = doc, other_arrival = other;
+    enum fc_err err = FC_OK;
+    if (fc_run_part_of(run, doc) != fc_run_part_of(run, other)) {
+        err = fc_run_arrival(run, doc, &arrival);
+        err = err == FC_OK ? fc_run_arrival(run, other, &other_arrival) : err;
+    }
+    *out = arrival > other_arrival;
+    return err;
+}
+
+/* An entry without a value in the column, such as a dataset, is in no group. */
+static enum fc_err add_doc(struct grouper *grouper, uint32_t doc, uint32_t generation,
+                           uint32_t value, uint32_t monthly)
+{
+    struct fc_collapsed *collapsed = grouper->collapsed;
+    const uint32_t joint_doc = fc_part_joint_doc(grouper->part, doc);
+    if (value == 0) {
+        fc_docs_add(collapsed->shown, joint_doc);
+        return FC_OK;
+    }
+    enum fc_err err = find_feed(grouper, generation);
+    if (err != FC_OK || (2 * collapsed->count >= collapsed->capacity && !grow(collapsed)))
+        return err != FC_OK ? err : FC_E_NOMEM;
+    const uint64_t key = (grouper->feed ^ value) | (uint64_t)1 << 63;
+    const uint32_t outdated =
+        grouper->outdated && fc_docs_has(grouper->outdated, doc) ? 1U << 31 : 0;
+    const uint32_t rank = monthly > 0 ? monthly | outdated : UINT32_MAX;
+    struct group *group = slot_of(collapsed, key);
+    bool is_better = group->size == 0 || rank < group->rank;
+    if (!is_better && rank == group->rank)
+        err = is_newer(grouper->part->joint, joint_doc, group->doc, &is_better);
+    collapsed->count += group->size == 0;
+    if (is_better)
+        *group = (struct group){key, joint_doc, rank, group->size};
+    group->size++;
+    return err;
+}
+
+/* Returns today's monthly cost, given the stored one. */
+static uint32_t monthly_of(const struct grouper *grouper, uint32_t doc, uint32_t stored)
+{
+    if (!grouper->dated || !fc_docs_has(grouper->dated->docs, doc))
+        return stored;
+    const struct fc_price_values *values = fc_dated_prices_find(grouper->dated, doc);
+    return values ? values->columns[FC_COLUMN_MONTHLY - FC_COLUMN_PRICE] : 0;
+}
+
+/* A match, with what it is grouped and ranked by. */
+struct member {
+    uint32_t doc, value, monthly;
+    struct fc_span row;    /* of facet columns; only if it has a value */
+    const uint8_t *facets; /* its codes in that row */
+};
+
+/* The codes of different matches lie far apart, so they are prefetched and read later. */
+static enum fc_err locate_facets(struct grouper *grouper, struct member *member)
+{
+    const uint32_t page = member->doc / FC_FACET_COLUMNS_DOCS;
+    if (grouper->facets.len == 0 || grouper->facets_page != page) {
+        const struct fc_index_key key = fc_facet_columns_key(member->doc);
+        const enum fc_err err = fc_run_get(grouper->part, &key, &grouper->facets);
+        if (err != FC_OK || !fc_facet_columns_valid(grouper->facets))
+            return err == FC_OK || err == FC_E_MISSING ? FC_E_CORRUPT : err;
+        grouper->facets_page = page;
+    }
+    member->row = grouper->facets;
+    member->facets = fc_facet_columns_doc(member->row, member->doc);
+    __builtin_prefetch(member->facets + ((size_t)2 * FC_FACET_PARTICIPANT));
+    return FC_OK;
+}
+
+static enum fc_err add_member(struct grouper *grouper, const struct member *member)
+{
+    struct fc_span list;
+    uint32_t generation =
+        member->facets ? fc_facet_columns_code(member->facets, FC_FACET_PARTICIPANT) : 0;
+    if (generation >= FC_FACET_COLUMNS_FAR) {
+        if (fc_facet_columns_list(member->row, generation, &list) != FC_OK || list.len == 0)
+            return FC_E_CORRUPT;
+        generation = fc_facet_columns_number(list, 0);
+    }
+    return add_doc(grouper, member->doc, generation, member->value,
+                   monthly_of(grouper, member->doc, member->monthly));
+}
+
+/* Both walks stand on the same page. */
+static enum fc_err add_page(struct grouper *grouper, const struct fc_column_walk *values,
+                            const struct fc_column_walk *costs)
+{
+    struct member members[FC_COLUMN_PAGE];
+    size_t count = 0;
+    enum fc_err err = FC_OK;
+    for (uint32_t group = 0; group < FC_COLUMN_GROUPS; group++) {
+        for (uint32_t mask = values->masks[group]; mask != 0 && err == FC_OK; mask &= mask - 1) {
+            const uint32_t slot = (group * FC_COLUMN_GROUP) + (uint32_t)__builtin_ctz(mask);
+            struct member *member = &members[count++];
+            *member = (struct member){.doc = (values->page * FC_COLUMN_PAGE) + slot,
+                                      .value = fc_column_walk_value(values, slot),
+                                      .monthly = fc_column_walk_value(costs, slot)};
+            if (member->value != 0)
+                err = locate_facets(grouper, member);
+        }
+    }
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = add_member(grouper, &members[i]);
+    return err;
+}
+
+static enum fc_err add_merged(struct grouper *grouper, const struct fc_docs *docs)
+{
+    struct fc_column_walk values = {.run = grouper->part, .column = grouper->column, .docs = docs};
+    struct fc_column_walk costs = {.run = grouper->part, .column = FC_COLUMN_MONTHLY, .docs = docs};
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && fc_column_walk_next(&values) && fc_column_walk_next(&costs))
+        err = add_page(grouper, &values, &costs);
+    const enum fc_err values_err = fc_column_walk_end(&values);
+    const enum fc_err costs_err = fc_column_walk_end(&costs);
+    if (err != FC_OK)
+        return err;
+    return values_err != FC_OK ? values_err : costs_err;
+}
+
+/* `docs` are the part's matches, and are changed. */
+static enum fc_err add_matches(struct grouper *grouper, struct fc_docs *docs)
+{
+    const struct fc_search_run *part = grouper->part;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < part->pending_count && err == FC_OK; i++) {
+        const struct fc_unmerged *pending = &part->pending[i];
+        if (!fc_docs_has(docs, pending->doc))
+            continue;
+        fc_docs_remove(docs, pending->doc);
+        err = add_doc(
+            grouper, pending->doc, pending->terms.generation,
+            fc_column_pending_value(pending, grouper->column),
+            monthly_of(grouper, pending->doc, fc_column_pending_value(pending, FC_COLUMN_MONTHLY)));
+    }
+    return err == FC_OK ? add_merged(grouper, docs) : err;
+}
+
+static enum fc_err add_part(struct fc_collapsed *collapsed, struct fc_search_run *part)
+{
+    struct fc_docs *docs = fc_docs_copy(part->found), *outdated = fc_docs_create();
+    struct grouper grouper = {.collapsed = collapsed,
+                              .part = part,
+                              .column = fc_query_collapse(part->query) == FC_COLLAPSE_SERVICE
+                                            ? FC_COLUMN_SERVICE
+                                            : FC_COLUMN_PROVIDER};
+    enum fc_err err = docs && outdated ? fc_run_outdated(part, docs, outdated) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_dated_prices_get(part, &grouper.dated);
+    if (err == FC_OK) {
+        fc_dated_prices_sort(part->dated_prices);
+        grouper.outdated = fc_docs_count(outdated) > 0 ? outdated : NULL;
+        grouper.dated = fc_docs_count(grouper.dated->docs) > 0 ? grouper.dated : NULL;
+        err = add_matches(&grouper, docs);
+    }
+    fc_docs_destroy(docs);
+    fc_docs_destroy(outdated);
+    return err;
+}
+
+enum fc_err fc_collapse_begin(struct fc_search_run *run, struct fc_collapsed **out)
+{
+    *out = NULL;
+    if (fc_query_collapse(run->query) == FC_COLLAPSE_NONE || run->query->limit == 0)
+        return FC_OK;
+    struct fc_collapsed *collapsed = *out = calloc(1, sizeof *collapsed);
+    if (!collapsed || !(collapsed->shown = fc_docs_create()))
+        return FC_E_NOMEM;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+        err = fc_run_is_joint(run) ? fc_part_share_found(run->parts[i]) : FC_OK;
+        if (err == FC_OK)
+            err = add_part(collapsed, run->parts[i]);
+    }
+    if (err != FC_OK)
+        return err;
+    for (size_t i = 0; i < collapsed->capacity; i++)
+        if (collapsed->groups[i].key != 0)
+            fc_docs_add(collapsed->shown, collapsed->groups[i].doc);
+    if (run->base) /* so that the others do not return as partial hits */
+        fc_docs_minus(run->base, run->found);
+    collapsed->found = run->found;
+    run->found = collapsed->shown;
+    collapsed->shown = NULL;
+    return FC_OK;
+}
+
+static void set_more(const struct fc_collapsed *collapsed, struct fc_query_result *result)
+{
+    uint32_t lowest = UINT32_MAX, highest = 0;
+    for (uint32_t i = 0; i < result->hit_count; i++) {
+        lowest = result->hits[i].doc < lowest ? result->hits[i].doc : lowest;
+        highest = result->hits[i].doc > highest ? result->hits[i].doc : highest;
+    }
+    for (size_t i = 0; i < collapsed->capacity; i++) {
+        const struct group *group = &collapsed->groups[i];
+        const bool may_be_hit = group->size > 1 && group->doc >= lowest && group->doc <= highest;
+        for (uint32_t k = 0; may_be_hit && k < result->hit_count; k++)
+            if (result->hits[k].doc == group->doc)
+                result->hits[k].more = group->size - 1;
+    }
+}
+
+void fc_collapse_end(struct fc_search_run *run, struct fc_collapsed *collapsed)
+{
+    if (!collapsed)
+        return;
+    if (collapsed->found) {
+        set_more(collapsed, run->result);
+        fc_docs_destroy(run->found);
+        run->found = collapsed->found;
+    }
+    fc_docs_destroy(collapsed->shown);
+    free(collapsed->groups);
+    free(collapsed);
+}
