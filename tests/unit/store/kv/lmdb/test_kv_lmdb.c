@@ -12,6 +12,7 @@
 #include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -789,6 +790,22 @@ static bool read_by_page(const char *dir)
     return by_page;
 }
 
+/* Whether madvise() has an effect that read_by_page can see. Under qemu-user it has none. */
+static bool advice_is_visible(const char *dir)
+{
+    char path[512];
+    snprintf(path, sizeof path, "%s/data.mdb", dir);
+    int file = open(path, O_RDWR | O_CREAT, 0600);
+    void *map = mmap(NULL, 1, PROT_READ, MAP_SHARED, file, 0);
+    assert_true(map != MAP_FAILED);
+    assert_int_equal(madvise(map, 1, MADV_RANDOM), 0);
+    const bool is_visible = read_by_page(dir);
+    munmap(map, 1);
+    close(file);
+    unlink(path);
+    return is_visible;
+}
+
 static void a_large_store_is_read_ahead_for_passes_alone(void **state)
 {
     enum { ROWS = 2000 };
@@ -801,6 +818,8 @@ static void a_large_store_is_read_ahead_for_passes_alone(void **state)
     struct fc_kv_cursor *cursor;
     struct fc_span key, value;
     unsigned grown = 0;
+    if (!advice_is_visible(*state))
+        skip_because("this system ignores madvise");
     OK(fc_kv_lmdb_open(&config, &kv));
     assert_false(read_by_page(*state));
     for (uint64_t i = 0; i < ROWS; i++) /* the map moves several times */
