@@ -59,20 +59,23 @@ static enum fc_err collect_host(void *ctx, const struct fc_message_entry *entry)
     return fc_harvest_keys_add(hosts, &host);
 }
 
-/* Visits an entry, and lists it if it has no owner but may have come from this source. The parts of
- * large datasets and the rows of registers are never listed. */
 /* Whether this kind of source could have published the entry. fc_dcat_is_split recognises the DCAT
  * importer's documents, which a source of signed documents never publishes. */
 static bool could_be_of_source(const struct fc_unowned *search, struct fc_span key,
                                struct fc_span content)
 {
+    /* A price list's offers link its list entry, which is still in use although no source owns it.
+     */
     if (search->list_key)
-        return fc_span_contains(content, search->list_key);
+        return !fc_span_eq(key, fc_span_str(search->list_key)) &&
+               fc_span_contains(content, search->list_key);
     return !fc_span_begins(key, fc_span_str(FC_LIST_KEY_PREFIX)) &&
            !fc_span_contains(content, FC_LIST_KEY_PREFIX) &&
            fc_dcat_is_split(content) != search->has_signed_documents;
 }
 
+/* Visits an entry, and lists it if it has no owner but may have come from this source. The parts of
+ * large datasets and the rows of registers are never listed. */
 static enum fc_err collect_unowned(void *ctx, const struct fc_message_entry *entry)
 {
     struct scan *scan = ctx;

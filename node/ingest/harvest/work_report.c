@@ -68,9 +68,9 @@ static void explain_unowned(struct fc_harvest_work *work)
         "%" PRIu64
         " imported %s of the feed may have left this source, but no source owns them. Once all "
         "your sources are harvested, check the list, then delete them: xargs -rd '\\n' fedcat "
-        "delete%s%s%s < %s/sources/%s/unowned",
+        "delete%s%s%s --home %s < %s/sources/%s/unowned",
         work->unowned, work->unowned == 1 ? "entry" : "entries", has_participant ? " --as \"" : "",
-        source->as, has_participant ? "\"" : "", work->home->path, source->name);
+        source->as, has_participant ? "\"" : "", work->home->path, work->home->path, source->name);
 }
 
 static void explain_by_hand(struct fc_harvest_work *work)

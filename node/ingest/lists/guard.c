@@ -114,17 +114,20 @@ static enum fc_err check_service(const struct check *check, struct fc_error *err
 
 static enum fc_err refuse_conflicts(const struct check *check, struct fc_error *error)
 {
-    const char *force = check->guard->other_sources ? "source run --take-over" : "--force";
+    const bool is_import = !check->guard->other_sources;
+    const char *force = is_import ? "--force" : "source run --take-over";
     const bool is_other = check->counts[OTHER_LIST] > 0;
     const uint64_t count = check->counts[is_other ? OTHER_LIST : LOSES_PRICE];
     if (count == 0)
         return FC_OK;
     return fc_error_set(error, FC_E_FORMAT,
                         "nothing was changed, because it would %s %" PRIu64 " %s%s. Give this "
-                        "list its own keys with --base, or replace them with %s",
+                        "list its own keys with --base, or replace them with %s%s",
                         is_other ? "replace" : "drop the prices of", count,
-                        count == 1 ? "entry" : "entries", is_other ? " of another list" : "",
-                        force);
+                        count == 1 ? "entry" : "entries", is_other ? " of another list" : "", force,
+                        is_import && is_other
+                            ? ". If a source reads this list, use fedcat source run instead"
+                            : "");
 }
 
 enum fc_err fc_list_guard_check(const struct fc_list_guard *guard, bool *may_replace,

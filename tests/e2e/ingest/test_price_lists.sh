@@ -103,13 +103,23 @@ is own ids origin:own
 printf 'ID,Type,Title,Variant of\nsize,Service,Our size,own\n' >size.csv
 fc hub import size.csv >out 2>&1
 is "own size" ids "country:EU kind:service"
-says 5 'another list.*--base' fc hub import --map nimbus.jq --from https://other.example/ "$site/second.json"
+says 5 'another list.*--base.*source run' fc hub import --map nimbus.jq --from https://other.example/ "$site/second.json"
 
 # A skipped record is absent, and the second harvest that lacks it deletes it.
 edit second '.sizes[].retired = true'
 says 0 '"skipped_records":.*retired' fc hub source run nimbus --json
 fc hub source run nimbus >out 2>&1
 is "m s" ids "vcpu:2"
+
+# A source that has lost its keys reports the offer that left meanwhile, but not its list entry.
+cp -a hub amnesic
+rm -r amnesic/sources/nimbus
+page first "" s:5
+edit first '.total = 1'
+fc amnesic source add "$url/first.json?key=zyxwvut" --any-address --name nimbus --map nimbus.jq >/dev/null
+says 3 'fedcat delete --home .*amnesic <' fc amnesic source run nimbus
+is urn:fedcat:list:nimbus:m cat amnesic/sources/nimbus/unowned
+page first second.json s:5 m:10
 
 if [ -n "${RELEASED:-}" ]; then
     before=$(digest hub)
