@@ -297,6 +297,16 @@ const char *fc_cli_err_text(struct fc_cli *cli, enum fc_err err)
     return cli->cut_off;
 }
 
+enum fc_exit fc_cli_fail_to_create(struct fc_cli *cli, enum fc_err err, const char *folder)
+{
+    if (err != FC_E_MISSING)
+        return fc_cli_fail(cli, err, "cannot create the folder %s", folder);
+    fc_cli_warn(cli, "cannot create the folder %s, because the folder above it does not exist: "
+                "create or mount that first", folder);
+    cli->status = fc_cli_exit(err);
+    return cli->status;
+}
+
 enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format, ...)
 {
     int saved = errno;

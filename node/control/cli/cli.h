@@ -86,6 +86,8 @@ void fc_cli_warn(const struct fc_cli *cli, const char *format, ...)
  * FC_E_IO. */
 enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+/* fc_cli_fail for a folder that could not be created. It names a missing parent as the cause. */
+enum fc_exit fc_cli_fail_to_create(struct fc_cli *cli, enum fc_err err, const char *folder);
 /* What an error means; for FC_E_CLOSED, how the command was cut off. */
 const char *fc_cli_err_text(struct fc_cli *cli, enum fc_err err);
 /* A word for people unless --quiet or --json; on standard error. */

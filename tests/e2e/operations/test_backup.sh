@@ -12,6 +12,8 @@ fc one publish "$SCRATCH/docs" >/dev/null
 fc one backup "$SCRATCH/backup" 2>/dev/null
 [ -z "$(find "$SCRATCH/backup" -name '*.key*')" ] || fail "keys are in the backup"
 refused 1 "already exists" fc one backup "$SCRATCH/backup" # never over an old one
+refused 4 "folder above it does not exist" fc one backup "$SCRATCH/unmounted/monday"
+refused 4 "folder above it does not exist" fc one key export "$SCRATCH/unmounted/keys"
 
 # the node goes on, then loses its store
 for i in 4 5; do offer "$SCRATCH/docs" "d$i"; done

@@ -214,7 +214,7 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
     enum fc_exit status =
         err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/keys", cli->home.path);
     if (status == FC_EXIT_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
-        status = fc_cli_fail(cli, fc_file_error(errno), "cannot create the folder %s", folder);
+        status = fc_cli_fail_to_create(cli, fc_file_error(errno), folder);
 
     struct fc_ledger *ledger = status == FC_EXIT_OK ? open_ledger(cli) : NULL;
     for (size_t i = 0; i < keys.count && status == FC_EXIT_OK; i++) {

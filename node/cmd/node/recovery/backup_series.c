@@ -96,8 +96,7 @@ enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup
     struct fc_directory list;
     *path = NULL;
     if (mkdir(series->folder, 0700) != 0 && errno != EEXIST)
-        return fc_cli_fail(cli, fc_file_error(errno), "cannot create the directory %s",
-                           series->folder);
+        return fc_cli_fail_to_create(cli, fc_file_error(errno), series->folder);
     const enum fc_err err = fc_directory_list(series->folder, name_pattern, &list);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", series->folder);

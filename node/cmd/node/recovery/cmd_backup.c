@@ -100,7 +100,7 @@ static enum fc_exit create_directory(const struct backup *backup, const char *pa
     if (err == FC_OK)
         return FC_EXIT_OK;
     if (err != FC_E_KNOWN)
-        return fc_cli_fail(backup->cli, err, "cannot create the directory %s", path);
+        return fc_cli_fail_to_create(backup->cli, err, path);
     if (state == FC_BACKUP_IN_PROGRESS) {
         fc_cli_warn(backup->cli, "%s: another backup is being written there", path);
         return FC_EXIT_BUSY;
