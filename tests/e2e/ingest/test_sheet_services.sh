@@ -1,5 +1,6 @@
 #!/bin/bash
 # The columns by which buyers filter services: clean, as people type them, and wrong.
+node_sources=$(realpath "$(dirname "$0")/../../../node")
 . "$(dirname "$0")/../lib.sh"
 
 key=https://cloud.example/store
@@ -146,3 +147,13 @@ warns '(Price): warning: the price has no currency'
 printf '%s\n' 'Title;Type;Siège social;Status' 'Tapes;Service;France;retired' | imports 0 '1 new'
 warns '(Siège social): warning: buyers who exclude foreign law will not find'
 warns '(Status): warning: "retired" is not imported.*"Service status"'
+
+# Every category has a name in each language of the sheets.
+printf '%s\n' 'Titel;Typ;Dienstkategorie' 'Waage;Dienst;Lastverteiler' | imports 0 '1 new'
+finds 1 category:load-balancer
+names=$node_sources/formats/sheet/code_names.txt
+languages=$(grep -c ' | backup = ' "$names")
+for code in $(jq -r 'keys[] | select(startswith("category.")) | ltrimstr("category.")' \
+    "$node_sources/web/i18n/en.json"); do
+    [ "$(grep -c " | $code = " "$names")" = "$languages" ] || fail "$names lacks the category $code"
+done
