@@ -32,8 +32,8 @@ enum fc_fault_trait {
 };
 
 /* Each row is X(with, id, name, word, traits, description). `with` is an argument of the caller's,
- * passed on to X. `id` gives the enumerator FC_FAULT_id, `name` the function fc_fault_name in one
- * of sim/run/fault*.c, and `word` is how a scenario spells the fault. */
+ * passed on to X. `id` gives the enumerator FC_FAULT_id, `name` the function fc_fault_name in
+ * sim/run/faults, and `word` is how a scenario spells the fault. */
 #define FC_FAULT_TABLE(X, with)                                                                    \
     X(with, CRASH, crash, "crash", FC_WITH_FOR | FC_WITH_PICK,                                     \
       "The nodes stop and lose unsynced data. They restart after `for`")                           \
