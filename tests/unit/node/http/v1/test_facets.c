@@ -67,7 +67,7 @@ static const struct {
     {"docs/use/api.md", "as plain text or ignored |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
      " | one of the values given"},
     {"docs/use/searching.md", "| field | alias | values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
-     "\n**Licences.**"},
+     "\n### Dates, amounts and areas"},
     {"docs/use/searching.md", "| field | alias | matches |\n|---|---|---|\n", FC_FILTER_TABLE(ROW),
      "\nA date is"},
 };
