@@ -46,8 +46,8 @@ static enum fc_err add_deleted_since(const struct fc_publisher *publisher, fc_ve
     fc_version oldest_read = 0;
     for (bool more = true; more && err == FC_OK;) {
         struct fc_unpack in;
-        err = fc_client_history(publisher->client, &publisher->participant, oldest_read, HEADS_PER_CALL,
-                                &in);
+        err = fc_client_history(publisher->client, &publisher->participant, oldest_read,
+                                HEADS_PER_CALL, &in);
         if (err != FC_OK)
             return err == FC_E_MISSING ? FC_OK : err;
         const uint32_t count = fc_unpack_array(&in, 0, HEADS_PER_CALL);
@@ -88,8 +88,8 @@ static enum fc_err find_deleted(const struct fc_ownership_request *request,
     const struct fc_hash *encrypted_keys = (const void *)encrypted.data;
     const size_t encrypted_count = encrypted.len / sizeof *encrypted_keys;
     for (size_t i = 0; i < absent->count && err == FC_OK; i++) {
-        const bool was_restricted = i < encrypted_count &&
-                                    fc_harvest_keys_have(&former_keys, &encrypted_keys[i]);
+        const bool was_restricted =
+            i < encrypted_count && fc_harvest_keys_have(&former_keys, &encrypted_keys[i]);
         if (was_restricted || fc_harvest_keys_have(&former_keys, &absent->list[i]))
             err = fc_harvest_keys_add(deleted, &absent->list[i]);
     }

@@ -6,7 +6,7 @@
 #include "node/ingest/harvest/ownership.h"
 
 /* To a node that cannot decrypt them, restricted entries look deleted. */
-#define FC_DELETED_OR_RESTRICTED_TEXT \
+#define FC_DELETED_OR_RESTRICTED_TEXT                                                              \
     "deleted or restricted since the backup; without the reading key, this node cannot tell which"
 
 struct fc_restore_risks { /* all zero: none */

@@ -42,7 +42,8 @@ void fc_indexes_change_places(struct fc_replica *replica)
 enum fc_err fc_indexes_end_second(struct fc_replica *replica)
 {
     fc_indexes_drop_second(replica);
-    /* Invalidating deletes both metadata rows, so make the commit write the active index's again. */
+    /* Invalidating deletes both metadata rows, so make the commit write the active index's again.
+     */
     replica->index->changed = true;
     return fc_observer_invalidate(replica->txn);
 }
