@@ -114,12 +114,13 @@ is "m s" ids "vcpu:2"
 # A source that has lost its keys reports the offer that left meanwhile, but not its list entry.
 cp -a hub amnesic
 rm -r amnesic/sources/nimbus
+mv "$site/first.json" whole.json
 page first "" s:5
 edit first '.total = 1'
 fc amnesic source add "$url/first.json?key=zyxwvut" --any-address --name nimbus --map nimbus.jq >/dev/null
 says 3 'fedcat delete --home .*amnesic <' fc amnesic source run nimbus
 is urn:fedcat:list:nimbus:m cat amnesic/sources/nimbus/unowned
-page first second.json s:5 m:10
+mv whole.json "$site/first.json"
 
 if [ -n "${RELEASED:-}" ]; then
     before=$(digest hub)
