@@ -384,7 +384,7 @@ async function warnOfKeylessMembers(page) {
 }
 
 function everyCodeHasWords() {
-  const read = (...folders) => folders.flatMap((folder) => readdirSync(folder).filter((it) => it.endsWith(".c")).map((it) => readFileSync(`${folder}/${it}`, "utf8"))).join("");
+  const read = (...folders) => folders.flatMap((folder) => readdirSync(folder, { recursive: true }).filter((it) => it.endsWith(".c")).map((it) => readFileSync(`${folder}/${it}`, "utf8"))).join("");
   const messages = JSON.parse(readFileSync("node/web/account/offers/i18n/en.json", "utf8")), routes = read("node/http/offers");
   const sheets = read("node/formats/table", "node/formats/sheet") + routes, codes = new Set();
   /* The code is the first text among the arguments, or one of two. */
