@@ -14,12 +14,17 @@ REASON = re.compile(r"^SKIP: (.*)", re.MULTILINE)
 NEEDS_DATA = "FEDCAT_TEST_DATA"  # every skip for lack of the public data names this variable
 NO_REASON = "it was skipped without a line 'SKIP: reason'"
 NODE_LOGS = re.compile(r"^--- failed with \d+; last lines of the nodes' logs$", re.MULTILINE)
+# What Node.js prints for a subtest that passed: its heading, its verdict and a block of details.
+PASSED_SUBTEST = re.compile(r"^(?: *# Subtest: .*\n)? *ok \d+ - .*\n *---\n(?:.*\n)*? *\.\.\.\n",
+                            re.MULTILINE)
 
 
 def excerpt(output: str) -> list[str]:
-    """The end of a failed test's output, with its own error after the nodes' logs, not before."""
+    """The end of a failed test's output, without the subtests that passed. Its own error comes
+    after the nodes' logs, not before."""
     own, *logs = NODE_LOGS.split(output, maxsplit=1)
-    lines = own.strip().splitlines()[-60:]
+    lines = PASSED_SUBTEST.sub("", own).strip().splitlines()
+    lines = [line for line in lines[:-60] if line.lstrip().startswith("not ok ")] + lines[-60:]
     if not logs:
         return lines
     return [*logs[0].strip().splitlines()[-60:], "", "==> the test's output <==", *lines]

@@ -144,6 +144,17 @@ class Counts(Project):
         self.assertIn("100", lines)
         self.assertIn("no hit", lines[-1])
 
+    def test_an_early_subtest_that_failed_is_printed(self) -> None:
+        def subtest(verdict: str, number: int, says: str) -> str:
+            return f"    {verdict} {number} - step\n      ---\n      {says}\n      ...\n"
+
+        output = subtest("not ok", 1, "error: no hit")
+        output += "".join(subtest("ok", number, "duration_ms: 1") for number in range(2, 40))
+        lines = excerpt(output + "not ok 1 - page\n# fail 2\n")
+        self.assertEqual([line.strip() for line in lines], [
+            "not ok 1 - step", "---", "error: no hit", "...", "not ok 1 - page", "# fail 2"])
+        self.assertIn("not ok 1 - step", excerpt(subtest("not ok", 1, "long\n" * 100))[0])
+
 
 class Failures(Project):
     def test_a_failure_is_printed_while_other_tests_run(self) -> None:
