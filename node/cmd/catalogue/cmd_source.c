@@ -35,6 +35,8 @@
 #include "store/util/config/quantity.h"
 #include "store/util/date.h"
 
+#define EVERY_NOT_GIVEN UINT64_MAX
+
 struct input {
     const char *verb, *target, *as, *name, *max_delete, *group;
     struct fc_token_options token;
@@ -465,11 +467,46 @@ static enum fc_exit change_list(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
+/* The next harvest becomes due now, because it was scheduled with the previous interval. */
+static enum fc_exit change_interval(struct fc_cli *cli, uint64_t every_ms, struct fc_source *source)
+{
+    source->every_ms = every_ms;
+    source->next_ms = 0;
+    enum fc_err err = fc_source_write(&cli->home, source, false);
+    if (err == FC_OK)
+        err = fc_source_write_state(&cli->home, source);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    fc_cli_note(cli, "a running node will harvest %s shortly, and then at the new interval",
+                source->name);
+    return FC_EXIT_OK;
+}
+
+static void warn_of_fixed_option(struct fc_cli *cli, const char *option)
+{
+    fc_cli_warn(cli, "%s does not change an existing source; remove the source and add it again",
+                option);
+}
+
+/* Warns about the options that only a new source takes, unless they repeat what it has. */
+static void warn_of_fixed_options(struct fc_cli *cli, const struct input *input,
+                                  const struct fc_source *source)
+{
+    if (input->name && strcmp(input->name, source->name) != 0)
+        warn_of_fixed_option(cli, "--name");
+    if (input->as && strcmp(input->as, source->as) != 0)
+        warn_of_fixed_option(cli, "--as");
+    if (input->any_address && !source->any_address)
+        warn_of_fixed_option(cli, "--any-address");
+}
+
 /* Finds the catalogue behind the URL, which may be a portal's front page, and saves a new source
  * for it. */
 static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
 {
-    struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
+    const uint64_t every_ms =
+        input->every_ms == EVERY_NOT_GIVEN ? FC_SOURCE_EVERY_MS : input->every_ms;
+    struct fc_source source = {.every_ms = every_ms, .any_address = input->any_address};
     struct fc_discovery discovery = {
         .url = source.url, .any_address = input->any_address, .mapping = input->settings.mapping};
     if (strlen(input->target) >= sizeof source.url)
@@ -521,8 +558,8 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     return save_new_source(cli, input, &source, discovery.mapping);
 }
 
-/* Adds a source. If it exists already and a credential, an audience or a price list's settings are
- * given, changes those instead. */
+/* Adds a source. If it exists already and a credential, an audience, a price list's settings or
+ * another interval are given, changes those instead. */
 static enum fc_exit run_add(struct fc_cli *cli, const struct input *typed)
 {
     char key_name[FC_HOME_NAME_BYTES_MAX + 1];
@@ -537,12 +574,21 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *typed)
                           input->not_public || input->group ||
                           fc_url_credentials_find(input->target).data;
     const bool changes_list = input->base || fc_list_options_given(&input->list);
-    if ((!changes_access && !changes_list) ||
-        fc_source_find(&cli->home, input->target, &known) != FC_OK)
+    if (fc_source_find(&cli->home, input->target, &known) != FC_OK)
         return add_new(cli, input);
+    const bool changes_interval =
+        input->every_ms != EVERY_NOT_GIVEN && input->every_ms != known.every_ms;
+    if (!changes_access && !changes_list && !changes_interval)
+        return add_new(cli, input); /* which refuses it as a duplicate */
+
+    warn_of_fixed_options(cli, input, &known);
     if (changes_list)
         status = change_list(cli, input, &known);
-    return status == FC_EXIT_OK && changes_access ? change_access(cli, input, &known) : status;
+    if (status == FC_EXIT_OK && changes_access)
+        status = change_access(cli, input, &known);
+    if (status == FC_EXIT_OK && changes_interval)
+        status = change_interval(cli, input->every_ms, &known);
+    return status;
 }
 
 static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
@@ -739,7 +785,7 @@ static enum fc_exit run_verb(struct fc_cli *cli, const struct input *input)
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {.every_ms = FC_SOURCE_EVERY_MS};
+    struct input input = {.every_ms = EVERY_NOT_GIVEN};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     input.settings.base = input.base;
     if (status == FC_EXIT_OK)
@@ -771,9 +817,8 @@ const struct fc_command fc_command_source = {
         "is unreachable, empty or incomplete. For a source with a token or "
         "password, only what is also visible without it is public, and the rest goes to a group, "
         "unless you use --public. "
-        "`add SOURCE` with --for, --public, --no-public, a --token option or those for price lists "
-        "changes an existing "
-        "source. "
+        "`add SOURCE` with --every, --for, --public, --no-public, a --token option or those for "
+        "price lists changes an existing source. "
         "`check` reports what a URL offers and any problems with it, and needs no node.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
     .options = options,

@@ -133,3 +133,20 @@ eventually 30 source_is dorf failed
 refused 2 'it contains no dcat:Dataset' fc solo source run dorf
 night dorf ''
 says '3 new' fc solo source run dorf
+
+# An existing source gets a new interval, and keeps it. An option that cannot apply is named.
+burg=''
+portal burg 1 1
+fc solo source add "$burg/" --name burg --any-address
+interval_is() { # SECONDS
+    fc solo source list --json | grep '"name":"burg"' | grep "\"every_seconds\":$1\\b" >/dev/null ||
+        fail "the interval is not $1 s: $(fc solo source list --json)"
+}
+fc solo source add burg --every 2h
+interval_is 7200
+fc solo source add burg --no-public --every 3h
+interval_is 10800
+says 'name does not change an existing source' fc solo source add burg --no-public --name schloss
+interval_is 10800
+refused 2 'already added' fc solo source add "$burg/" --every 3h
+says 'at least one minute' fc solo source add burg --every 0s
