@@ -245,6 +245,7 @@ struct renderer {
     struct fc_sheet_model *model;
     const struct fc_sheet_text **tail; /* where the next cell is linked */
     size_t row, filled; /* the current row, and the number of non-empty cells so far */
+    const struct fc_sheet_statement *plan; /* the link to the plan that "Price" shows, or NULL */
 };
 
 static void add_cell(struct renderer *renderer, enum fc_sheet_field_id field, const char *language,
@@ -266,7 +267,7 @@ static void add_cell(struct renderer *renderer, enum fc_sheet_field_id field, co
  * node, such as the contact point, and the first such node is used.
  *
  * The price's fields, which share the `via` of FC_COL_PRICE, are an exception. An offer may link to
- * several price plans, and fc_sheet_main_plan chooses the one to show. */
+ * several price plans, and they show `renderer->plan`. */
 static void render_field(struct renderer *renderer, const struct fc_sheet_node *node,
                          enum fc_sheet_field_id id)
 {
@@ -276,7 +277,7 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
     if (field->via && !link)
         return;
     if (field->via == fc_sheet_fields[FC_COL_PRICE].via)
-        link = fc_sheet_main_plan(node);
+        link = renderer->plan;
     add_cell(renderer, id, "",
              fc_sheet_render_cell(renderer->model, link ? link->node : node, id, ""));
     if (field->type != FC_VALUE_TEXT)
@@ -297,14 +298,14 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
     }
 }
 
-const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
+static const struct fc_sheet_text *render_entry(struct fc_sheet_model *model,
+                                                const struct fc_sheet_statement *plan)
 {
     static const char *const kinds[] = {"Dataset", "API", "Service"}; /* by enum fc_sheet_kind */
     const struct fc_sheet_text *cells = NULL;
-    struct renderer renderer = {model, &cells, 0, 0};
+    struct renderer renderer = {model, &cells, 0, 0, plan};
     const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
     struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
-    const struct fc_sheet_statement *plan = fc_sheet_main_plan(model->subject);
     if (plan)
         plan->node->has_price_column = true;
 
@@ -341,4 +342,15 @@ const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
     if (renderer.row == 0)
         add_cell(&renderer, FC_COL_LICENCE, "", licence);
     return cells;
+}
+
+const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model)
+{
+    return render_entry(model, fc_sheet_main_plan(model->subject));
+}
+
+const struct fc_sheet_text *fc_sheet_render_legacy_entry(struct fc_sheet_model *model)
+{
+    return render_entry(model,
+                        fc_sheet_first_link(model->subject, fc_sheet_fields[FC_COL_PRICE].via));
 }

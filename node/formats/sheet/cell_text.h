@@ -43,6 +43,9 @@ struct fc_sheet_text {
  * by row. */
 const struct fc_sheet_text *fc_sheet_render_entry(struct fc_sheet_model *model);
 
+/* The same, but with the first plan under "Price", as in the exports of release 0.4 and earlier. */
+const struct fc_sheet_text *fc_sheet_render_legacy_entry(struct fc_sheet_model *model);
+
 /* Iterates over the items of a list in a cell. They are separated by semicolons, bars or line
  * breaks, or else by commas; an item in quotation marks may contain these. */
 struct fc_sheet_items {

@@ -46,8 +46,14 @@ imports '1 unchanged' datasets.csv
 imports '3 unchanged' old.csv
 fc solo export --out new.csv >out 2>err
 imports ' 0 new, 0 changed' new.csv
-sed 's/Queues/Fast queues/' old.csv >edited.csv
+# "Price" has the first plan in an export of release 0.4, and the one without a name in later ones.
+# An edit changes the plan that is shown, and the unedited export does not undo it.
+shown=$(grep urn:x:form old.csv | grep -oP ',\K[59](?=,EUR,)')
+sed "/urn:x:form/ {s/Queues/Fast queues/; s/,$shown,EUR,/,7,EUR,/}" old.csv >edited.csv
 imports '1 changed, 2 unchanged' edited.csv
+imports '0 changed, 2 unchanged.* 1 skipped' old.csv
+fc solo get urn:x:form --about --json | jq -e --arg shown "$shown" '
+    ([.description.prices[].components[].amount] | sort) == (["5", "7", "9"] - [$shown])' >out
 fc solo get urn:x:form --about --json | jq -e '.description |
     (.terms | length) == 1 and (.certifications | length) == 1 and (.prices | length) == 2' >out
 fc solo get urn:x:maps --about --json | jq -e '.description |

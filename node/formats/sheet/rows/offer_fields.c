@@ -139,17 +139,6 @@ static void patch_fileless(struct fc_sheet_reading *reading)
         fc_sheet_set_default_cells(reading, subject, target, urls);
 }
 
-/* Whether the sheet is an export of release 0.4 or earlier. It then has the token that exports put
- * in each row, but none of the newer columns for buyers of services. Such an export shows the first
- * price plan under "Price", whereas later ones prefer a plan without a name. */
-static bool is_legacy_export(const struct fc_sheet_reading *reading)
-{
-    for (size_t i = 0; i < reading->slot_count; i++)
-        if (fc_sheet_is_buyers_field(reading->slots[i].field))
-            return false;
-    return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
-}
-
 /* An offer may have several contact points, periods or price plans behind `via`, but the columns
  * show only one. Returns the link to the one that the cells resemble most, or NULL. Plans that are
  * listed under "Other plans" are not considered.
@@ -165,8 +154,9 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
     const bool is_price = via == fc_sheet_fields[FC_COL_PRICE].via;
     const int plans = fc_sheet_slot_of(reading, FC_COL_PLANS);
     const bool has_plans = is_price && plans >= 0 && reading->merged.has_column[plans];
-    const struct fc_sheet_statement *main_plan =
-        is_price && !is_legacy_export(reading) ? fc_sheet_main_plan(reading->model.subject) : NULL;
+    const struct fc_sheet_statement *main_plan = is_price && !fc_sheet_is_legacy_export(reading)
+                                                     ? fc_sheet_main_plan(reading->model.subject)
+                                                     : NULL;
 
     for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
          each = fc_sheet_find_link(each->next, each->predicate)) {

@@ -123,6 +123,14 @@ static enum token_status find_token(struct fc_sheet_reading *reading,
     return best;
 }
 
+bool fc_sheet_is_legacy_export(const struct fc_sheet_reading *reading)
+{
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (fc_sheet_is_buyers_field(reading->slots[i].field))
+            return false;
+    return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
+}
+
 /* The four digests of a three-way comparison. Suppose that the title was A when it was exported,
  * and has since been changed to B. A row that still says A would undo that change, and one that
  * says C would overwrite it. A row that says B is harmless. */
@@ -230,14 +238,27 @@ static bool is_edited(const struct comparison *comparison, bool applied)
     return false;
 }
 
-/* Whether the entry is still as it was exported. */
-static bool is_unchanged(const struct comparison *comparison)
+/* Whether exporting the entry now would give the same digest. */
+static bool is_unchanged(struct fc_sheet_model *model, const struct fc_sheet_digest *exported)
 {
-    for (size_t i = 0; i < comparison->current.count; i++)
-        if (fc_sheet_digests_differ(&comparison->current, &comparison->exported,
-                                    comparison->current.columns[i].column))
+    struct fc_sheet_digest current = {0};
+    fc_sheet_digest_entry(model, fc_sheet_render_entry(model), &current);
+    for (size_t i = 0; i < current.count; i++)
+        if (fc_sheet_digests_differ(&current, exported, current.columns[i].column))
             return false;
-    return comparison->current.count == comparison->exported.count;
+    return current.count == exported->count;
+}
+
+/* Renders the model as the release that exported the sheet would, and returns the cells. */
+static const struct fc_sheet_text *digest_as_exported(struct fc_sheet_reading *reading,
+                                                      struct fc_sheet_digest *digest)
+{
+    struct fc_sheet_model *model = &reading->model;
+    const struct fc_sheet_text *texts = fc_sheet_is_legacy_export(reading)
+                                            ? fc_sheet_render_legacy_entry(model)
+                                            : fc_sheet_render_entry(model);
+    fc_sheet_digest_entry(model, texts, digest);
+    return texts;
 }
 
 /* If the entry has changed since the export, applies the rows on trial. Rows that would undo the
@@ -255,18 +276,16 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
     else if (sink->would_expose && sink->would_expose(sink->ctx, key))
         removal = "restricted";
 
-    comparison->current_texts = fc_sheet_render_entry(model);
-    fc_sheet_digest_entry(model, comparison->current_texts, &comparison->current);
-    if (!removal && is_unchanged(comparison))
+    if (!removal && is_unchanged(model, &comparison->exported))
         return false;
 
+    comparison->current_texts = digest_as_exported(reading, &comparison->current);
     fc_sheet_digest_rows(reading, &comparison->exported, &comparison->rows);
     const struct fc_sheet_cell *title = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TITLE);
     const struct fc_sheet_cell place = {.row = reading->merged.index,
                                         .text = title ? title->text : key};
     const bool valid = try_rows(reading);
-    comparison->result_texts = fc_sheet_render_entry(model);
-    fc_sheet_digest_entry(model, comparison->result_texts, &comparison->result);
+    comparison->result_texts = digest_as_exported(reading, &comparison->result);
 
     /* The outcomes are:
      * - The rows are valid and overwrite nothing: they are imported.
