@@ -68,8 +68,9 @@ def has_label(federation, node, cloud, issuers):
 def is_in_register(federation, node, cloud, issuers):
     keeper = federation.participants[federation.north.operator]
     rows = (json.loads(held(node, keeper, it, True) or "{}") for it in federation.register_keys)
+    # `register list` also gives the keeper's mirrored rows, which is_in_mirror judges.
     return keeper.id in issuers and keeper is not cloud.participant and any(
-        it.get("certificationStatus") == "CertificationActive"
+        it.get("certificationStatus") == "CertificationActive" and "isBasedOn" not in it
         and it["about"]["identifier"] == cloud.participant.id for it in rows) \
         and bool(held(node, cloud.participant, cloud.key))
 
