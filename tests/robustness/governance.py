@@ -172,10 +172,17 @@ def renew_all(federation, step):
     return expired
 
 
+def await_recovery(federation, step, participant):
+    """A certificate from governors who are unaware of a key recovery changes nothing."""
+    if participant in federation.unconfirmed:
+        settle(federation, step)
+
+
 def readmit(federation, step):
     north = governing(federation, step)
     participant = step.pick(it for it in expendable(federation) if federation.feed(it).revoked
                             and it.signer in federation.usable(federation.nodes))
+    await_recovery(federation, step, participant)
     north.must("admit", apply(federation, participant), *federation.governor_options(), "--submit",
                "-o", federation.new_name("decision{}.fcr"))
     return note_readmission(federation, step, participant)
@@ -186,6 +193,7 @@ def unfreeze(federation, step, route=decide):
     participant = step.pick(it for it in expendable(federation)
                             if federation.feed(it).revoked == "freeze"
                             and it.signer in federation.usable(federation.nodes))
+    await_recovery(federation, step, participant)
     federation.touched.add(participant)
     outcome = route(federation, step, "revoke", participant.id, "--lift")
     return note_readmission(federation, step, participant) if outcome == "done" else outcome
