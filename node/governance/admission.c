@@ -8,6 +8,7 @@
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/pending/receipt.h"
 #include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/imposed.h"
 #include "store/core/ledger/numbers.h"
 
 static const uint64_t day_ms = 24ULL * 3600 * 1000;
@@ -82,6 +83,15 @@ static void apply_terms(struct fc_certificate *certificate, const struct fc_ledg
         removed ? next_incarnation(ledger, &before.id) : current->incarnation;
 }
 
+static bool knows_feed_key(const struct fc_ledger *ledger, const struct fc_certificate *wanted)
+{
+    const struct fc_held *held;
+    for (size_t i = 0; (held = fc_ledger_certificate_at(ledger, &wanted->participant, i)); i++)
+        if (fc_key_eq(&held->certificate.feed_key, &wanted->feed_key))
+            return true;
+    return false;
+}
+
 /* Checks that the applicant owns the participant id that it asks for, and prints why not. A known
  * participant must present the recovery key that is in its certificate. */
 static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
@@ -100,6 +110,15 @@ static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
         fc_cli_warn(cli, "%s: refused: its recovery key does not match the participant's", from);
         return FC_EXIT_REFUSED;
     }
+    /* A renewal keeps the current feed key, whichever the application names (apply_terms). An
+     * earlier key is usual there, but an unknown one suggests a recovery that has not arrived. */
+    const bool is_first_key = fc_hash_eq(&id_of_keys, &wanted->participant);
+    if (known && !before.recovery_frozen && !is_first_key && !knows_feed_key(ledger, wanted))
+        fc_cli_warn(cli,
+                    "%s: names a feed key that is not known here, and a renewal keeps the current "
+                    "one. If the participant has just replaced its key, this certificate will have "
+                    "no effect: wait until the node is in sync, and sign then",
+                    from);
     return FC_EXIT_OK;
 }
 

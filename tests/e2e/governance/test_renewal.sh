@@ -42,10 +42,20 @@ renews() { # OPTION...
     has_no_recovery_key a
 }
 renews "${acme[@]}"
+cp a/application.fcr first-key.fcr
+fc one records --out unaware.fcr
 fc a recover "$who" --recovery ./safe.key >/dev/null 2>&1
 knows_recovery() { fc one participants --json | jq -se 'any(.incarnation == 2)'; }
 eventually 60 knows_recovery
 renews
+# Only governors who are unaware of the recovery are warned, since their certificate has no effect.
+fc a apply "${acme[@]}" --participant "$who" --recovery ./safe.key --out second-key.fcr >out
+"$FEDCAT" admit second-key.fcr --records unaware.fcr "${both[@]}" --out void.fcr --home . >out 2>err
+grep -q "feed key that is not known here" err || fail "no warning: $(cat err)"
+for application in first-key second-key; do
+    fc one admit $application.fcr "${both[@]}" --out $application.cert >out 2>err
+    ! grep "not known here" err || fail "a needless warning about $application"
+done
 [ "$(fc a init --json | jq -r .participant)" = "$who" ] || fail "init names another participant"
 has_no_recovery_key a
 refused 4 "--recovery FILE" join a --name "Müller SE"
