@@ -30,7 +30,7 @@ async function postHandSigned(route, ...args) {
 /** The text of a view once its script has drawn it. */
 async function drawn(page, at) {
   await page.goto(first.url + at);
-  await page.locator("main :is(table, #certificate, #provenance, .change)").first().waitFor();
+  await page.locator("main :is(table, #certificate, #provenance, .changes)").first().waitFor();
   return page.locator("main").innerText();
 }
 
