@@ -477,8 +477,12 @@ static enum fc_exit change_interval(struct fc_cli *cli, uint64_t every_ms, struc
         err = fc_source_write_state(&cli->home, source);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", source->name);
-    fc_cli_note(cli, "a running node will harvest %s shortly, and then at the new interval",
-                source->name);
+    if (source->paused)
+        fc_cli_note(cli, "%s stays paused; the new interval applies once it is resumed",
+                    source->name);
+    else
+        fc_cli_note(cli, "a running node will harvest %s shortly, and then at the new interval",
+                    source->name);
     return FC_EXIT_OK;
 }
 

@@ -150,3 +150,6 @@ says 'name does not change an existing source' fc solo source add burg --no-publ
 interval_is 10800
 refused 2 'already added' fc solo source add "$burg/" --every 3h
 says 'at least one minute' fc solo source add burg --every 0s
+fc solo source pause burg
+says 'burg stays paused' fc solo source add burg --every 4h
+interval_is 14400
