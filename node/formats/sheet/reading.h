@@ -121,6 +121,9 @@ struct fc_sheet_reading {
     uint64_t export_version; /* the feed's version when its rows were exported, or 0 if unknown */
     const char *changes[FC_SHEET_SLOTS_MAX + 1]; /* the headings of the columns that changed it */
     size_t change_count;
+    /* Its rows were exported by release 0.4 or earlier. Such an export shows the first price plan
+     * under "Price", whereas later ones prefer a plan without a name. */
+    bool is_legacy_export;
 };
 
 /* Reports a problem. Unless `warning` is set, it is an error and sets `reading->failed`. If `cell`
@@ -190,11 +193,6 @@ FC_MUST_USE enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
 
 /* Applies the offer's rows without reporting their problems. Returns whether there was no error. */
 typedef bool fc_sheet_trial(struct fc_sheet_reading *reading);
-
-/* Whether the sheet is an export of release 0.4 or earlier. It then has the token that exports put
- * in each row, but none of the newer columns for buyers of services. Such an export shows the first
- * price plan under "Price", whereas later ones prefer a plan without a name. */
-bool fc_sheet_is_legacy_export(const struct fc_sheet_reading *reading);
 
 /* Fails or skips an offer whose rows would undo a change made after their export. Returns true if
  * it called `try_rows`, after which the cells and the model must be loaded again. */

@@ -3,8 +3,8 @@
 # imports and exports them first, and today's program does the rest.
 . "$(dirname "$0")/../lib.sh"
 
-imports() { # SUMMARY FILE
-    fc solo import "$2" >out 2>err || fail "$2: $(cat out err)"
+imports() { # SUMMARY FILE [OPTION...]
+    fc solo import "${@:2}" >out 2>err || fail "$2: $(cat out err)"
     grep -q -- "$1" out || fail "$2: $(cat out err), not $1"
 }
 
@@ -67,6 +67,33 @@ if [ -e typed.csv ]; then
         fc solo search --json "${wanted#* }" | jq -e ".total == ${wanted% *}" >out || fail "not $wanted"
     done
 fi
+
+# A current export from which the newer columns were deleted is not taken for one of release 0.4.
+edits_unnamed_plan() { # NAME TYPE PRICE_OF_NAMED_PLAN [OPTION of import...]
+    jq --arg id "urn:x:$1" --arg type "$2" --arg price "$3" \
+        '{"@context", "@id": $id, "@type": $type, name, description: "x", offers} |
+         .offers[0].price = $price' form.json >plans.json
+    fc solo publish plans.json >out 2>err
+    fc solo export --out plans.csv >out 2>err
+    python3 - "urn:x:$1" >narrow.csv <<'END'
+import csv, sys
+rows = csv.DictReader(open("plans.csv", encoding="utf-8-sig"))
+row = next(it for it in rows if it["ID"] == sys.argv[1])
+assert row["Price"] == "5", row
+kept = ["ID", "Title", "Price", "Currency", rows.fieldnames[-1]]
+csv.writer(sys.stdout).writerows([kept, [(row | {"Price": "7"})[it] for it in kept]])
+END
+    imports '1 changed' narrow.csv "${@:4}"
+    imports '1 unchanged' narrow.csv
+    fc solo get "urn:x:$1" --about --json |
+        jq -c '[.description.prices[] | [.name != null, .components[].amount]] | sort' >out
+    [ "$(cat out)" = "[[false,\"7\"],[true,\"$3\"]]" ] || fail "$1: the plans are $(cat out)"
+}
+edits_unnamed_plan service Service 9
+edits_unnamed_plan forced Service 9 --force
+edits_unnamed_plan was-equal Service 5
+edits_unnamed_plan becomes-equal Service 7
+edits_unnamed_plan dataset Dataset 9
 
 # "Status" is no heading for a service's status, for it may ask for secrecy.
 sed 's/withdrawn/internal/' services.csv >secret.csv

@@ -154,9 +154,12 @@ static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *rea
     const bool is_price = via == fc_sheet_fields[FC_COL_PRICE].via;
     const int plans = fc_sheet_slot_of(reading, FC_COL_PLANS);
     const bool has_plans = is_price && plans >= 0 && reading->merged.has_column[plans];
-    const struct fc_sheet_statement *main_plan = is_price && !fc_sheet_is_legacy_export(reading)
-                                                     ? fc_sheet_main_plan(reading->model.subject)
-                                                     : NULL;
+    struct fc_sheet_statement *main_plan =
+        is_price && !reading->is_legacy_export ? fc_sheet_main_plan(reading->model.subject) : NULL;
+    /* An export without "Other plans" shows only this plan, even if it now resembles another. */
+    const bool is_exported = reading->export_version > 0;
+    if (main_plan && is_exported && !has_plans)
+        return main_plan;
 
     for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
          each = fc_sheet_find_link(each->next, each->predicate)) {

@@ -123,12 +123,18 @@ static enum token_status find_token(struct fc_sheet_reading *reading,
     return best;
 }
 
-bool fc_sheet_is_legacy_export(const struct fc_sheet_reading *reading)
+/* An export of release 0.4 or earlier has none of the columns for buyers. The user may have deleted
+ * them from a later export, but its token still lists those that were filled. */
+static bool is_legacy_export(const struct fc_sheet_reading *reading,
+                             const struct fc_sheet_digest *exported)
 {
     for (size_t i = 0; i < reading->slot_count; i++)
         if (fc_sheet_is_buyers_field(reading->slots[i].field))
             return false;
-    return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
+    for (size_t i = 0; i < exported->count; i++)
+        if (fc_sheet_is_buyers_field(exported->columns[i].column % FC_SHEET_FIELD_NUMBERS))
+            return false;
+    return true;
 }
 
 /* The four digests of a three-way comparison. Suppose that the title was A when it was exported,
@@ -254,7 +260,7 @@ static const struct fc_sheet_text *digest_as_exported(struct fc_sheet_reading *r
                                                       struct fc_sheet_digest *digest)
 {
     struct fc_sheet_model *model = &reading->model;
-    const struct fc_sheet_text *texts = fc_sheet_is_legacy_export(reading)
+    const struct fc_sheet_text *texts = reading->is_legacy_export
                                             ? fc_sheet_render_legacy_entry(model)
                                             : fc_sheet_render_entry(model);
     fc_sheet_digest_entry(model, texts, digest);
@@ -319,10 +325,12 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
  * applies the rows to the model on trial, so the caller must then load the model again. */
 bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_rows)
 {
+    reading->is_legacy_export = false;
     if (!fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN))
         return false;
     struct comparison comparison = {0};
     const enum token_status status = find_token(reading, &comparison.exported);
+    reading->is_legacy_export = is_legacy_export(reading, &comparison.exported);
     const struct fc_sheet_cell place =
         fc_sheet_place_of_field(reading, reading->merged.index, FC_COL_TOKEN);
     if (status == TOKEN_NONE || reading->options->force)
