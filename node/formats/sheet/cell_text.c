@@ -298,6 +298,13 @@ static void render_field(struct renderer *renderer, const struct fc_sheet_node *
     }
 }
 
+/* Makes `plan`, which may be NULL, the only plan that "Other plans" leaves out. */
+static void mark_price_column(struct fc_sheet_model *model, const struct fc_sheet_statement *plan)
+{
+    for (struct fc_sheet_node *node = model->nodes; node; node = node->next)
+        node->has_price_column = plan && node == plan->node;
+}
+
 static const struct fc_sheet_text *render_entry(struct fc_sheet_model *model,
                                                 const struct fc_sheet_statement *plan)
 {
@@ -306,8 +313,7 @@ static const struct fc_sheet_text *render_entry(struct fc_sheet_model *model,
     struct renderer renderer = {model, &cells, 0, 0, plan};
     const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
     struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
-    if (plan)
-        plan->node->has_price_column = true;
+    mark_price_column(model, plan);
 
     add_cell(&renderer, FC_COL_TYPE, "", kinds[kind]);
     /* The licence and the files' fields are rendered further down. The token is added by the
@@ -341,6 +347,8 @@ static const struct fc_sheet_text *render_entry(struct fc_sheet_model *model,
     }
     if (renderer.row == 0)
         add_cell(&renderer, FC_COL_LICENCE, "", licence);
+    /* Rows may be applied to the model next, and they never remove a marked plan. */
+    mark_price_column(model, NULL);
     return cells;
 }
 
