@@ -124,6 +124,7 @@ struct fc_sheet_reading {
     /* Its rows were exported by release 0.4 or earlier. Such an export shows the first price plan
      * under "Price", whereas later ones prefer a plan without a name. */
     bool is_legacy_export;
+    bool exported_main_plan; /* its token says that "Price" showed what is still the main plan */
 };
 
 /* Reports a problem. Unless `warning` is set, it is an error and sets `reading->failed`. If `cell`

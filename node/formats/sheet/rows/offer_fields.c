@@ -13,6 +13,7 @@
 #include "node/formats/sheet/rows/offer_fields.h"
 
 #include "node/formats/sheet/attribute_cells.h"
+#include "node/formats/sheet/rows/edited_node.h"
 #include "node/formats/sheet/rows/offer_cells.h"
 #include "node/formats/sheet/rows/offer_price.h"
 #include "node/formats/sheet/rows/price_cells.h"
@@ -139,51 +140,6 @@ static void patch_fileless(struct fc_sheet_reading *reading)
         fc_sheet_set_default_cells(reading, subject, target, urls);
 }
 
-/* An offer may have several contact points, periods or price plans behind `via`, but the columns
- * show only one. Returns the link to the one that the cells resemble most, or NULL. Plans that are
- * listed under "Other plans" are not considered.
- *
- * Every node starts with 1 point, so that one is chosen even if nothing matches, and gets 2 for
- * each equal cell. The main plan, which an export shows under "Price", gets 1 more and so wins a
- * tie. */
-static struct fc_sheet_statement *find_closest_link(struct fc_sheet_reading *reading,
-                                                    const struct fc_sheet_property *via)
-{
-    struct fc_sheet_statement *best = NULL;
-    size_t best_score = 0;
-    const bool is_price = via == fc_sheet_fields[FC_COL_PRICE].via;
-    const int plans = fc_sheet_slot_of(reading, FC_COL_PLANS);
-    const bool has_plans = is_price && plans >= 0 && reading->merged.has_column[plans];
-    struct fc_sheet_statement *main_plan =
-        is_price && !reading->is_legacy_export ? fc_sheet_main_plan(reading->model.subject) : NULL;
-    /* An export without "Other plans" shows only this plan, even if it now resembles another. */
-    const bool is_exported = reading->export_version > 0;
-    if (main_plan && is_exported && !has_plans)
-        return main_plan;
-
-    for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
-         each = fc_sheet_find_link(each->next, each->predicate)) {
-        size_t score = each == main_plan ? 2 : 1;
-        if (has_plans &&
-            !fc_sheet_may_be_main_plan(&reading->model, reading->merged.cells[plans], each->node))
-            continue;
-        for (size_t i = 0; i < reading->slot_count; i++) {
-            const struct fc_sheet_cell *cell = reading->merged.cells[i];
-            enum fc_sheet_field_id field = reading->slots[i].field;
-            if (fc_sheet_fields[field].via != via || !reading->merged.has_column[i])
-                continue;
-            const char *shown = fc_sheet_render_cell(&reading->model, each->node, field, "");
-            if (strcmp(cell ? cell->text : "", shown) == 0)
-                score += 2;
-        }
-        if (score > best_score) {
-            best = each;
-            best_score = score;
-        }
-    }
-    return best;
-}
-
 /* If the offer names its provider with a literal, moves that name into the new `provider` node. */
 static void move_provider_name(struct fc_sheet_model *model, const char *predicate,
                                struct fc_sheet_node *provider)
@@ -204,12 +160,12 @@ static bool has_only_types(const struct fc_sheet_node *node)
     return true;
 }
 
-/* Applies the fields of the node behind `via`, such as the contact point. The node is added when it
- * gets its first value, and a blank node is removed when only its type is left. */
-static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet_property *via)
+/* Applies the fields of `via` to the node behind `link`. If that is NULL, a node is added when it
+ * gets its first value. A blank node is removed when only its type is left. */
+static void patch_linked(struct fc_sheet_reading *reading, const struct fc_sheet_property *via,
+                         const struct fc_sheet_statement *link)
 {
     struct fc_sheet_model *model = &reading->model;
-    struct fc_sheet_statement *link = find_closest_link(reading, via);
     struct fc_sheet_node *node = link ? link->node : fc_sheet_node(model, NULL, via->range);
     bool changed = false;
     if (via == fc_sheet_fields[FC_COL_PRICE].via)
@@ -234,6 +190,11 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
     } else if (!node->iri && has_only_types(node)) {
         fc_sheet_remove_statement(model->subject, link);
     }
+}
+
+static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet_property *via)
+{
+    patch_linked(reading, via, fc_sheet_edited_node(reading, via));
 }
 
 /* Adds the cells to the offer's themes. For a dataset or an API, the heading "Service category" is
@@ -333,18 +294,28 @@ static void warn_of_hidden_prices(struct fc_sheet_reading *reading)
                         "one: to replace them, change its document and publish that");
 }
 
+static void refuse_ambiguous_plan(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_cell place =
+        fc_sheet_place_of_field(reading, reading->merged.index, FC_COL_PRICE);
+    fc_sheet_report(reading, &place, "invalid_offer", false,
+                    "the offer has several plans, and the row does not say which one to change: "
+                    "give all of them under \"Price\" and \"Other plans\", or edit a new export");
+}
+
 /* Applies the price's columns to the main plan, and then the column "Other plans". */
 static void patch_plans(struct fc_sheet_reading *reading)
 {
     const int slot = fc_sheet_slot_of(reading, FC_COL_PLANS);
     const struct fc_sheet_property *via = fc_sheet_fields[FC_COL_PRICE].via;
-    struct fc_sheet_statement *main_plan = find_closest_link(reading, via);
+    bool is_ambiguous;
+    struct fc_sheet_statement *main_plan = fc_sheet_edited_plan(reading, &is_ambiguous);
     const size_t changes_before = reading->change_count;
     const bool had_hidden_prices = has_hidden_prices(reading->model.subject);
     if (fc_sheet_prices_are_plans(reading, main_plan)) {
         fc_sheet_apply_price_cells(reading, main_plan);
     } else {
-        patch_nested(reading, via);
+        patch_linked(reading, via, main_plan);
         check_currency(reading);
         check_term(reading);
     }
@@ -353,6 +324,8 @@ static void patch_plans(struct fc_sheet_reading *reading)
     if (slot >= 0 && reading->merged.has_column[slot])
         fc_sheet_apply_cells(reading, reading->model.subject, &reading->slots[slot],
                              reading->merged.cells[slot]);
+    if (is_ambiguous && reading->change_count > changes_before)
+        refuse_ambiguous_plan(reading);
 }
 
 static void patch_attributes(struct fc_sheet_reading *reading)

@@ -134,6 +134,31 @@ void fc_sheet_prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_no
     supply_unit(reading, node);
 }
 
+/* Whether the plan has this currency and unit. Either may be "", which any plan has. */
+static bool has_currency_and_unit(const struct fc_sheet_node *plan, const char *currency,
+                                  const char *unit)
+{
+    char stated[FC_LOCAL_BYTES], published[FC_LOCAL_BYTES];
+    const char *plan_unit =
+        fc_sheet_property_text(plan, fc_sheet_fields[FC_COL_PRICE_UNIT].property.aliases);
+    if (currency[0] && strcmp(currency, fc_sheet_property_text(plan, " priceCurrency ")) != 0)
+        return false;
+    return !unit[0] ||
+           strcmp(standard_unit(unit, stated), standard_unit(plan_unit, published)) == 0;
+}
+
+bool fc_sheet_price_suits_plan(struct fc_sheet_reading *reading, const struct fc_sheet_node *plan)
+{
+    struct fc_sheet_price parts;
+    const struct fc_sheet_cell *price = find_charge(reading, FC_COL_PRICE, &parts);
+    if (!price)
+        return true;
+    const struct fc_sheet_note format = format_of(reading, price), *heading = &price->column->note;
+    return has_currency_and_unit(plan, parts.currency, parts.unit) &&
+           has_currency_and_unit(plan, format.currency, format.unit) &&
+           has_currency_and_unit(plan, heading->currency, heading->unit);
+}
+
 /* Returns the conditions that the price's text, or else its number format or heading, states. */
 static struct fc_sheet_conditions stated_conditions(struct fc_sheet_reading *reading)
 {

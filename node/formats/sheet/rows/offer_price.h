@@ -11,6 +11,9 @@
  * conflict. Call it before the price's columns are applied. */
 void fc_sheet_prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node);
 
+/* Whether a published plan has the price's currency and unit, as far as the price states them. */
+bool fc_sheet_price_suits_plan(struct fc_sheet_reading *reading, const struct fc_sheet_node *plan);
+
 /* Like fc_sheet_apply_cells, for the column "Price". It also stores "from" and the tax word. */
 bool fc_sheet_apply_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                           const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);

@@ -14,7 +14,7 @@ static const struct fc_sheet_cell *filled_cell(const struct fc_sheet_reading *re
     return cell && !fc_local_is_placeholder(cell->text) ? cell : NULL;
 }
 
-static bool has_several_price_columns(struct fc_sheet_reading *reading)
+bool fc_sheet_has_several_price_columns(struct fc_sheet_reading *reading)
 {
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, reading->merged.index);
     size_t count = 0;
@@ -57,7 +57,7 @@ bool fc_sheet_prices_are_plans(struct fc_sheet_reading *reading,
     const struct fc_sheet_cell *price = filled_cell(reading, FC_COL_PRICE);
     if (!fc_sheet_has_column(reading, FC_COL_PRICE))
         return false;
-    if (has_several_price_columns(reading) || !fc_sheet_plan_fits_columns(model, old))
+    if (fc_sheet_has_several_price_columns(reading) || !fc_sheet_plan_fits_columns(model, old))
         return true;
     /* Any of the plans without a name may be one that "Other plans" lists. */
     const bool is_own_sheet = model->origin == FC_ORIGIN_SHEET &&
@@ -234,7 +234,7 @@ static struct fc_sheet_node *read_cell(struct fc_sheet_reading *reading,
                                first_stated(format.currency, heading->currency, defaults->currency),
                                format.tax != FC_SHEET_TAX_UNSTATED ? format.tax : heading->tax))
         return NULL;
-    if (!has_several_price_columns(reading)) {
+    if (!fc_sheet_has_several_price_columns(reading)) {
         report_conflict(reading, FC_COL_CURRENCY, defaults->currency, plan.currency);
         report_conflict(reading, FC_COL_PRICE_UNIT, defaults->unit, plan.charges[0].unit);
     }
@@ -308,7 +308,7 @@ void fc_sheet_apply_price_cells(struct fc_sheet_reading *reading,
                                 struct fc_sheet_statement *main_plan)
 {
     struct fc_sheet_model *model = &reading->model;
-    const bool has_several = has_several_price_columns(reading);
+    const bool has_several = fc_sheet_has_several_price_columns(reading);
     const struct fc_sheet_cell *cells = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
     struct fc_sheet_node *old = main_plan ? main_plan->node : NULL;
     const struct defaults defaults = {

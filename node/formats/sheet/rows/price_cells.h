@@ -6,6 +6,8 @@
 
 #include "node/formats/sheet/reading.h"
 
+bool fc_sheet_has_several_price_columns(struct fc_sheet_reading *reading);
+
 /* `main_plan` is the link to the published plan that the columns resemble most, or NULL. */
 bool fc_sheet_prices_are_plans(struct fc_sheet_reading *reading,
                                const struct fc_sheet_statement *main_plan);

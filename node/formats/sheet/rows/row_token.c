@@ -13,6 +13,7 @@
 
 #include "node/formats/sheet/reading.h"
 #include "node/formats/sheet/rows/digest.h"
+#include "node/formats/sheet/service.h"
 #include "store/util/append.h"
 #include "store/util/crypto.h"
 
@@ -134,6 +135,25 @@ static bool is_legacy_export(const struct fc_sheet_reading *reading,
     for (size_t i = 0; i < exported->count; i++)
         if (fc_sheet_is_buyers_field(exported->columns[i].column % FC_SHEET_FIELD_NUMBERS))
             return false;
+    return true;
+}
+
+/* Whether the price's columns were exported as they would be now. */
+static bool has_main_plan(struct fc_sheet_model *model, const struct fc_sheet_digest *exported)
+{
+    const struct fc_sheet_statement *plan = fc_sheet_main_plan(model->subject);
+    struct fc_sheet_digest current = {0};
+    if (!plan)
+        return false;
+    for (enum fc_sheet_field_id field = FC_COL_PRICE; field <= FC_COL_SETUP_FEE; field++) {
+        const struct fc_sheet_text cell = {.field = field,
+                                           .language = "",
+                                           .text =
+                                               fc_sheet_render_cell(model, plan->node, field, "")};
+        fc_sheet_digest_entry(model, &cell, &current);
+        if (fc_sheet_digests_differ(&current, exported, fc_sheet_column_number(field, "")))
+            return false;
+    }
     return true;
 }
 
@@ -325,12 +345,14 @@ static bool check_conflicts(struct fc_sheet_reading *reading, struct comparison 
  * applies the rows to the model on trial, so the caller must then load the model again. */
 bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_rows)
 {
-    reading->is_legacy_export = false;
+    reading->is_legacy_export = reading->exported_main_plan = false;
     if (!fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN))
         return false;
     struct comparison comparison = {0};
     const enum token_status status = find_token(reading, &comparison.exported);
     reading->is_legacy_export = is_legacy_export(reading, &comparison.exported);
+    reading->exported_main_plan =
+        status == TOKEN_VALID && has_main_plan(&reading->model, &comparison.exported);
     const struct fc_sheet_cell place =
         fc_sheet_place_of_field(reading, reading->merged.index, FC_COL_TOKEN);
     if (status == TOKEN_NONE || reading->options->force)
