@@ -276,13 +276,13 @@ async function addSources(page) {
   await node.reload();
   await page.keyboard.press("Enter");
   await page.locator("[role=status] .badge.good").waitFor();
-  await f.axe(page, "source");
   const [{ name }] = (await api("GET", `${own}/sources`)).sources, [hit] = (await api("GET", "/v1/search?q=trees")).hits;
   assert.equal((await api("GET", `${own}/entries/${hit.key_hash}`)).locked, "source");
   assert.deepEqual((await api("GET", "/v1/sources")).sources, []);
   assert.equal((await api("GET", `/v1/sources/${name}/violations`)).status, 404);
   assert.equal((await api("GET", `${own}/sources/${name}/violations`)).status, 200);
-  assert.equal((await api("POST", `${own}/sources/${name}/run`)).code, "SOURCE_BUSY");
+  assert.equal((await api("POST", `${own}/sources/${name}/run`)).code, "SOURCE_BUSY"); /* only for a minute */
+  await f.axe(page, "source");
   delete node.settings.http.sign_in.source_networks;
   await node.reload();
   requests = 0;

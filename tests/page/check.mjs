@@ -72,7 +72,9 @@ async function runPage(page) {
   await slider.evaluate((it) => { it.value = "182"; it.dispatchEvent(new Event("input")); });
   assert.match(await told.textContent(), /^3:03: 135 up, 0 behind, 15 down$/);
   await page.getByText("Data shown on the map").click();
-  assert.equal(await page.locator("figure").first().locator("tbody tr").count(), 150);
+  const shown = page.locator("figure").first().locator("tbody tr");
+  await shown.first().waitFor(); /* the toggle event comes later */
+  assert.equal(await shown.count(), 150);
 
   await page.getByRole("button", { name: "links", exact: true }).press("Enter");
   const links = await page.locator("section[aria-labelledby=nodes] tbody tr td:nth-child(4)").allTextContents();

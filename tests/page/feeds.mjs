@@ -73,14 +73,14 @@ export async function contested() {
 async function crowd(page, count) {
   const { nodes } = await api("/v1/nodes"), key = (i) => i.toString(16).padStart(64, "0");
   const many = [...Array.from({ length: count }, (_, i) => ({ ...nodes[i % nodes.length], key: key(i), checkpoint: null })), ...nodes].sort((a, b) => a.key < b.key ? -1 : 1);
-  let pages = 0;
+  const pages = new Set(); /* the view's own refresh asks for the same ones again */
   await page.route("**/v1/nodes?*", async (route) => {
     const query = new URL(route.request().url()).searchParams, from = many.findIndex((it) => it.key > (query.get("after") ?? ""));
     const some = many.slice(from, from + Number(query.get("limit")));
-    pages++;
+    pages.add(from);
     await route.fulfill({ json: { nodes: some, next: from + some.length < many.length ? some.at(-1).key : null } });
   });
-  return () => pages;
+  return () => pages.size;
 }
 
 export async function manyNodes() {

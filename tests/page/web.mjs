@@ -220,6 +220,8 @@ async function changes() {
     await page.locator(".menu summary").click();
     await page.getByRole("link", { name: "Changes" }).click();
     await page.getByText("Live", { exact: true }).waitFor();
+    /* A change that arrives by catching up is listed without its entries. */
+    await until(async () => (await api("/v1/peers")).peers.some((it) => it.state === "open" && it.in_sync), "no peer after the restart");
     publish("de", "three");
     await live(page, "three");
     await changeOf(page, "three").getByRole("link", { name: "Live & Co" }).click();
