@@ -1,6 +1,6 @@
 # docs/develop/testing.md describes the kinds of tests; add_test.cmake how they are registered.
 include(add_test.cmake)
-# Left to --all, so that the default suite takes under ten minutes. No unit test belongs here.
+# Left to --all, so that the default suite takes about ten minutes. No unit test belongs here.
 set(long_tests e2e_test_bounded_work e2e_test_federation_life e2e_test_mapping_limits
     e2e_test_old_index e2e_test_own_labels e2e_test_replacements e2e_test_source_deletions
     robustness sim_capture sim_check_broken_takedown sim_check_on_disk sim_examples sim_studies)
