@@ -12,7 +12,7 @@
 #include "tests/support/child.h"
 #include "tests/support/rng.h"
 
-enum { WINDOW_ROUNDS = 25, WINDOWS_MAX = 16 };
+enum { WINDOW_ROUNDS = 25, WINDOWS_MAX = 128 };
 
 void crash_acknowledge(int acks, uint64_t number)
 {
