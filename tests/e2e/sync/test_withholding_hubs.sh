@@ -30,11 +30,14 @@ done
 echo "all providers had the offer after $((SECONDS - began)) s"
 
 # An audit's link lasts 15 s, so an older one is there to stay. A provider that had the offer over a
-# link that the ranking has since replaced needs another offer to find.
+# link that the ranking has since replaced needs another offer to find. That must be published between
+# audits, because a head that is replaced during one is no finding.
 keeps_link() {
     local last
-    publish_next
     last=$(grep -E "peer ${honest_key:0:8}: (session open|link closed)" "$SCRATCH/$1.log" | tail -n 1)
+    if [[ $last != *"session open" ]] && fc "$1" get "https://offers.example/o$published"; then
+        publish_next
+    fi
     [[ $last = *"session open" && $(($(date +%s) - $(date -d "${last%% *}" +%s))) -gt 20 ]]
 }
 for node in "${providers[@]}"; do eventually 180 keeps_link "$node"; done
