@@ -79,10 +79,70 @@ static void sign_self(struct signing *signing)
     sign_descriptor(signing, &self);
 }
 
-static void sign_kept(void *ctx, const struct fc_node *node)
+static void sign_retirement(struct signing *signing, const struct fc_key *node_key)
 {
+    const struct fc_descriptor retirement = {
+        .node_key = *node_key, .region = fc_span_str(""), .retired = true};
+    sign_descriptor(signing, &retirement);
+}
+
+/* Returns the certificate with the highest incarnation that counts and whose feed key signed this
+ * descriptor, or NULL. */
+static const struct fc_certificate *signer_of(const struct fc_ledger *ledger,
+                                              const struct fc_held *descriptor)
+{
+    const struct fc_certificate *signer = NULL;
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type != FC_RECORD_CERTIFICATE ||
+            !fc_hash_eq(&held->certificate.participant, &descriptor->descriptor.participant))
+            continue;
+        if (signer && held->certificate.incarnation <= signer->incarnation)
+            continue;
+        if (fc_ledger_in_force(ledger, &held->record.hash) &&
+            fc_record_signed_by(&descriptor->record, &held->certificate.feed_key))
+            signer = &held->certificate;
+    }
+    return signer;
+}
+
+/* Whether a restore has retired this node, although the ledger still lists it.
+ *
+ * A restore retires the dead node with a provisional key (replacement_node.c). If it did not know
+ * of the governors' latest renewal, the lost key ranks higher, and its descriptor stays in force
+ * (protocol.md, 11.7.3). The owner has still decided that the node must go, and it may be a
+ * thief's. Only a key of a later incarnation can bring it back. */
+static bool was_replaced(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                         const struct fc_node *node)
+{
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type != FC_RECORD_DESCRIPTOR || !held->descriptor.retired ||
+            !fc_key_eq(&held->descriptor.node_key, &node->key) ||
+            !fc_hash_eq(&held->descriptor.participant, participant))
+            continue;
+        const struct fc_certificate *retired_by = signer_of(ledger, held);
+        if (!retired_by || retired_by->floor != FC_PROVISIONAL_FLOOR)
+            continue;
+
+        const struct fc_certificate *added_by = NULL;
+        if (node->descriptor)
+            added_by = signer_of(ledger, node->descriptor);
+        if (!added_by || added_by->incarnation < retired_by->incarnation)
+            return true;
+    }
+    return false;
+}
+
+static void sign_claimed(void *ctx, const struct fc_node *node)
+{
+    struct signing *signing = ctx;
+    if (was_replaced(signing->ledger, &signing->kept->participant, node)) {
+        sign_retirement(signing, &node->key);
+        return;
+    }
     const struct fc_descriptor descriptor = current_descriptor(node);
-    sign_descriptor(ctx, &descriptor);
+    sign_descriptor(signing, &descriptor);
 }
 
 /* Signs, in this order: a descriptor for this node, one for each other current node, the
@@ -94,7 +154,7 @@ static void sign_all(struct signing *signing)
     const struct fc_hash *id = &signing->kept->participant;
     if (signing->kept->self)
         sign_self(signing);
-    enum fc_err err = fc_ledger_claimed_nodes(ledger, id, sign_kept, signing);
+    enum fc_err err = fc_ledger_claimed_nodes(ledger, id, sign_claimed, signing);
     if (signing->err == FC_OK)
         signing->err = err;
 
@@ -106,9 +166,7 @@ static void sign_all(struct signing *signing)
         if (held->record.type == FC_RECORD_CERTIFICATE &&
             fc_hash_eq(&held->certificate.participant, id) &&
             !fc_key_is_zero(&held->certificate.node_key))
-            sign_descriptor(signing, &(struct fc_descriptor){.node_key = held->certificate.node_key,
-                                                             .region = fc_span_str(""),
-                                                             .retired = true});
+            sign_retirement(signing, &held->certificate.node_key);
     }
 
     /* A cut-off is encoded as a descriptor. `region` is the buffer for its region field. */
@@ -127,6 +185,8 @@ static void list_node(void *ctx, const struct fc_node *node)
     /* The suggested command needs --as only if the participant does not operate this node. */
     const char *as = kept->self ? NULL : kept->key_name;
     if (kept->self && fc_key_eq(&node->key, kept->self))
+        return;
+    if (was_replaced(signing->ledger, &kept->participant, node))
         return;
     if (signing->listed++ == 0)
         fc_cli_warn(signing->cli,
