@@ -18,7 +18,11 @@ def series(text: str) -> dict[str, str]:
 
 
 def case(alert: str, outcome: str, minute: str, inputs: list[str]) -> dict[str, object]:
-    firing = f'count by (instance) (ALERTS{{alertname="{alert}",alertstate="firing"}})'
+    outcome, _, severity = outcome.partition(":")
+    labels = f'alertname="{alert}",alertstate="firing"'
+    if severity:
+        labels += f',severity="{severity}"'
+    firing = f"count by (instance) (ALERTS{{{labels}}})"
     samples = [{"labels": '{instance="a"}', "value": 1}] if outcome == "fires" else []
     return {
         "interval": "1m",
@@ -32,7 +36,7 @@ def main(rules: Path, folder: Path) -> None:
     rows = [("Fedcat" + line).split() for line in lines if not line.startswith("#")]
     alerts = re.findall(r"- alert: (\w+)", rules.read_text(encoding="utf-8"))
     wanted = {(alert, outcome) for alert in alerts for outcome in ("fires", "quiet")}
-    unmatched = wanted.symmetric_difference((row[0], row[1]) for row in rows)
+    unmatched = wanted.symmetric_difference((row[0], row[1].partition(":")[0]) for row in rows)
     if unmatched:
         sys.exit(f"alert_cases.txt does not match the rules: {sorted(unmatched)}")
     # Long cases are evaluated less often, to save time.

@@ -113,8 +113,8 @@ groups:
           description: "The false claimant must drop it: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnodeclaimed
       - alert: FedcatFeedContested
-        expr: fedcat_contested_feeds > min_over_time(fedcat_contested_feeds[1h]) or fedcat_condition{name="feed_forked"} > 0
-        labels: {severity: warning}
+        # Any participant's feed gives a warning. This node's own is critical, as the metric says.
+        expr: label_replace(fedcat_contested_feeds > min_over_time(fedcat_contested_feeds[1h]), "severity", "warning", "", "") or fedcat_condition{name="feed_forked"} > 0
         annotations:
           summary: "A participant's key signed two versions with the same number"
           description: "The key may have been stolen or copied with a disk. Its owner must replace it: fedcat recover"
@@ -175,11 +175,11 @@ groups:
           description: "Its participant can neither publish nor delete entries: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatkeycannotsign
       - alert: FedcatFeedHeldBack
-        expr: fedcat_held_back_feeds > 0
+        # This node's own feed gives a warning. Another's is only information, as the metric says.
+        expr: label_replace(fedcat_held_back_feeds > 0, "severity", "warning", "", "") or fedcat_condition{name="future_version"} > 0
         for: 15m
-        labels: {severity: warning}
         annotations:
-          summary: "Other nodes hold back a feed of {{ $labels.instance }}"
+          summary: "{{ $labels.instance }} knows of a feed that is held back"
           description: "A version is dated in the future, so later changes do not spread: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatfeedheldback
       - alert: FedcatCheckpointsDiffer
@@ -239,7 +239,7 @@ groups:
       - alert: FedcatRestoreIncomplete
         expr: fedcat_restored_catching_up == 1
         for: 1h
-        labels: {severity: warning}
+        labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} was restored, and that is not finished"
           description: "It has not caught up and is not ready, or has no feed keys and cannot publish: fedcat status"
