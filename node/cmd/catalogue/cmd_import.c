@@ -352,6 +352,23 @@ static enum fc_exit set_audience(struct work *work, const struct input *input)
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, work->publisher.client, err, "stopped");
 }
 
+/* A row may edit a published entry, so the rules can be checked only once the feed is known. */
+static enum fc_exit import_sheets(struct work *work, const struct input *input,
+                                  const struct fc_harvest *harvest)
+{
+    const struct fc_sheet_import sheets = {.plan = harvest,
+                                           .options = input->sheet,
+                                           .strict = input->strict,
+                                           .files = work->sheets,
+                                           .count = work->sheet_count};
+    const struct fc_import_content content = {.sheets = &sheets};
+    const enum fc_exit status =
+        fc_import_check_conformity(work->cli, work->publisher.client, &content, input->strict);
+    if (status != FC_EXIT_OK)
+        return status;
+    return fc_sheet_import_print(work->cli, sheets);
+}
+
 static enum fc_exit bring_in(struct work *work, const struct input *input)
 {
     /* Records in other formats do not show that they are a whole catalogue, or which one. */
@@ -373,12 +390,7 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
     if (work->saved.path)
         return fc_saved_list_import(work->cli, &work->saved, harvest, &input->audience, input->sheet.force);
     if (work->sheets)
-        return fc_sheet_import_print(work->cli,
-                                     (struct fc_sheet_import){.plan = &harvest,
-                                                              .options = input->sheet,
-                                                              .strict = input->strict,
-                                                              .files = work->sheets,
-                                                              .count = work->sheet_count});
+        return import_sheets(work, input, &harvest);
     work->report.publisher = &work->publisher;
     work->report.catalogue = &work->catalogue;
     work->report.name = input->paths[0];
@@ -436,8 +448,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = read_catalogue(&work, &input);
     if (status == FC_EXIT_OK && fc_client_open(cli, &client) != FC_OK)
         status = cli->status;
-    if (status == FC_EXIT_OK)
-        status = fc_import_check_conformity(cli, client, work.catalogue.rdf, input.strict);
+    const struct fc_import_content content = {.catalogue = work.catalogue.rdf,
+                                              .list_documents = work.saved.documents};
+    if (status == FC_EXIT_OK && !work.sheets)
+        status = fc_import_check_conformity(cli, client, &content, input.strict);
     if (status == FC_EXIT_OK) {
         if (fc_publisher_open(cli, client, &input.key, &work.publisher) == FC_OK) {
             status = input.dry_run ? FC_EXIT_OK : check_feed_is_current(&work);

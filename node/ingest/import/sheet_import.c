@@ -20,6 +20,12 @@ enum { RESIDENT_BYTES = 48 * 1024 * 1024 };
 
 enum { ERRORS, WARNINGS }; /* indexes of `problem_counts` */
 
+struct document_visitor {
+    void *ctx;
+    enum fc_err (*each)(void *ctx, const char *key, struct fc_span document);
+    enum fc_err err; /* the result of its last call */
+};
+
 struct run { /* one pass over the files */
     const struct fc_sheet_import *import;
     const struct fc_harvest *plan;
@@ -27,6 +33,7 @@ struct run { /* one pass over the files */
     struct fc_sheet_result *result;
     const char *path;
     bool silent; /* this pass only checks, and reports nothing */
+    struct document_visitor *visitor; /* may be NULL */
     struct fc_batch *batch;
     struct fc_harvest_memory *cache; /* NULL for a group, whose rows leave no trace on disk */
     /* The keys that the feed has for this audience, and those that the files have. */
@@ -274,6 +281,10 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
         err = remember(run, offer, &key_hash);
     if (err != FC_OK || offer->document.len == 0)
         return err;
+    if (run->visitor) {
+        run->visitor->err = run->visitor->each(run->visitor->ctx, offer->key, offer->document);
+        return run->visitor->err;
+    }
     preview(run, offer->change == FC_SHEET_ADDED ? "added" : "changed", offer);
     if (!run->silent && run->plan->dry_run && offer->change != FC_SHEET_ADDED)
         fc_label_warnings_preview(run->publisher, offer->key, offer->document);
@@ -453,4 +464,20 @@ enum fc_err fc_sheet_import(const struct fc_sheet_import *import, struct fc_shee
     enum fc_err err = result->end == FC_SHEET_READ ? import_files(import, result) : FC_E_DENIED;
     fc_resident_budget_stop();
     return err;
+}
+
+enum fc_err fc_sheet_import_each_document(const struct fc_sheet_import *import, void *ctx,
+                                          enum fc_err (*each)(void *ctx, const char *key,
+                                                              struct fc_span document))
+{
+    struct fc_sheet_result result = {.dry = true};
+    struct document_visitor visitor = {.ctx = ctx, .each = each};
+    struct run run = start_run(import, &result, true);
+    run.visitor = &visitor;
+    fc_resident_budget_start(RESIDENT_BYTES);
+    (void)read_files(&run);
+    finish_run(&run);
+    fc_resident_budget_stop();
+    fc_harvest_names_finish(&result.gone);
+    return visitor.err;
 }

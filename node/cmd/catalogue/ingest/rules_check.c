@@ -4,6 +4,8 @@
 
 #include "node/control/cli/rules_client.h"
 #include "node/formats/dcat_import/split.h"
+#include "node/ingest/crawl/newest.h"
+#include "node/ingest/publish/existing_entries.h"
 #include "store/core/record/part.h"
 #include "store/util/append.h"
 #include "store/util/hash_map.h"
@@ -125,6 +127,8 @@ struct catalogue_check {
     struct fc_conformity check;
     struct fc_hash_map part_ranges; /* maps a part's key hash to its range in `parts` */
     struct fc_buf parts;
+    /* Set for a spreadsheet, whose row can edit a dataset but leaves its parts in the feed. */
+    const struct fc_publisher *publisher;
 };
 
 struct range {
@@ -149,6 +153,8 @@ static enum fc_err read_part(void *ctx, struct fc_span key, struct fc_buf *conte
     const struct fc_hash hash = fc_key_hash(key);
     const struct range *range =
         fc_hash_map_get(&catalogue_check->part_ranges, fc_span(hash.b, sizeof hash.b));
+    if (!range && catalogue_check->publisher)
+        return fc_held_content_anywhere(catalogue_check->publisher, &hash, content);
     if (!range)
         return FC_E_MISSING;
     fc_buf_append(content, catalogue_check->parts.data + range->start, range->len);
@@ -185,17 +191,29 @@ static void ignore_error(void *ctx, const char *name, const char *text)
     (void)text;
 }
 
+static enum fc_err check_entries(struct catalogue_check *catalogue_check,
+                                 const struct fc_import_content *content)
+{
+    if (content->sheets) {
+        catalogue_check->publisher = content->sheets->plan->publisher;
+        return fc_sheet_import_each_document(content->sheets, catalogue_check, check_entry);
+    }
+    if (content->list_documents)
+        return fc_newest_each(content->list_documents, catalogue_check, check_entry);
+    const struct fc_dcat_split split = {
+        .ctx = catalogue_check, .each = check_entry, .fault = ignore_error};
+    return fc_dcat_split(content->catalogue, &split);
+}
+
 enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *client,
-                                        const struct fc_rdf *catalogue, bool strict)
+                                        const struct fc_import_content *content, bool strict)
 {
     struct catalogue_check catalogue_check = {0};
-    const struct fc_dcat_split split = {
-        .ctx = &catalogue_check, .each = check_entry, .fault = ignore_error};
     const struct fc_conformity *check = &catalogue_check.check;
     enum fc_exit status = fc_conformity_init(&catalogue_check.check, cli, client, strict);
     enum fc_err err = FC_OK;
     if (check->validator)
-        err = fc_dcat_split(catalogue, &split);
+        err = check_entries(&catalogue_check, content);
     if (err != FC_OK && err != FC_E_CLOSED) {
         status = fc_cli_fail(cli, err, "cannot check the entries against the rules");
     } else if (strict && check->failed > 0) {

@@ -3,6 +3,7 @@
 #define FC_NODE_CMD_CATALOGUE_INGEST_RULES_CHECK_H
 
 #include "node/control/cli/client.h"
+#include "node/ingest/import/sheet_import.h"
 #include "store/derived/rules/document_validator.h"
 #include "store/rdf/graph/rdf.h"
 
@@ -34,10 +35,16 @@ FC_MUST_USE enum fc_err fc_conformity_check(struct fc_conformity *check, const c
 /* Prints a brief note if some documents failed a check that is not strict. */
 void fc_conformity_warn(const struct fc_conformity *check);
 
-/* Checks the entries that an import would make from the RDF graph `catalogue`, which must be
- * sorted. If one does not conform, a strict check prints the violations and returns
- * FC_EXIT_REFUSED, and any other check only prints a note. */
+/* What an import would publish. Exactly one member is set. */
+struct fc_import_content {
+    const struct fc_rdf *catalogue;      /* a sorted graph, which is split into entries */
+    const struct fc_rdf *list_documents; /* of a price list; see node/ingest/crawl/newest.h */
+    const struct fc_sheet_import *sheets;
+};
+
+/* Checks the entries that an import would make. If one does not conform, a strict check prints the
+ * violations and returns FC_EXIT_REFUSED, and any other check only prints a note. */
 enum fc_exit fc_import_check_conformity(struct fc_cli *cli, struct fc_client *client,
-                                        const struct fc_rdf *catalogue, bool strict);
+                                        const struct fc_import_content *content, bool strict);
 
 #endif
