@@ -39,16 +39,21 @@ def cosign(federation, *files):
     return north.run("review", *files, "--hash", item["record"]["hash"], "--key", key).outcome
 
 
+def has_drafted(answer):
+    """A command that asks for what is in force already succeeds, but writes no file."""
+    return answer.outcome == "done" and "nothing was proposed" not in answer.text
+
+
 def decide(federation, step, *words):
     """Signs a record, and submits it in one of three ways."""
     north, name = federation.north, federation.new_name("decision{}.fcr")
     if federation.cosigner and step.one_in(2):
         answer = north.run(*words, "--key", federation.governor, "-o", name)
-        return cosign(federation, name) if answer.outcome == "done" else answer.outcome
+        return cosign(federation, name) if has_drafted(answer) else answer.outcome
     way = step.pick(["at once", "submit", "post"])
     answer = north.run(*words, *federation.governor_options(), "-o", name,
                        *(["--submit"] if way == "at once" else []))
-    if answer.outcome == "done" and way != "at once":
+    if has_drafted(answer) and way != "at once":
         answer = north.request("POST", "/v1/records", "@" + name) \
             if way == "post" and north.process else north.run("submit", name)
     return answer.outcome

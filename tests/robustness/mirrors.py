@@ -18,7 +18,7 @@ def row: {{Holder: "Holder", "Company number": .siren, Scheme: "{MIRRORED_SCHEME
 
 def check_supported(federation, step):
     if not federation.program.knows("rules", "mirror") \
-            or not governing(federation, step).is_under_test():
+            or not governing(federation, step).is_at_least(0, 6):
         raise Skip
 
 
@@ -54,7 +54,7 @@ def harvest_register(federation, step):
     federation.kill_after = kill_after
 
     writer = pick_writer(federation, step, among={federation.north.operator})
-    if not writer.node.is_under_test():
+    if not writer.node.is_at_least(0, 6):
         raise Skip
     numbers = [it.company_number for it in federation.clouds.values() if not step.one_in(4)]
     federation.serve(PATH, json.dumps([{"siren": it} for it in ["siren:999", *numbers]]))
