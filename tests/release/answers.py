@@ -163,6 +163,29 @@ $ labels -p PARTICIPANT --problems
 $ search attested:gaia-x --facets=all
 $ get https://solo.example/a
 $ get https://house.example/a
+""", (0, 6): """
+/v1/search?vcpu_min=8&ram_min=32&monthly_max=100EUR&sort=monthly&facets=all&rows=true
+/v1/search?q=vcpu:stated&collapse=service
+/v1/search?q=vcpu:stated&collapse=provider&sort=price
+/v1/search?near=Leipzig&near_km=50&arch=arm64
+/v1/search?origin=copy&q=-list:stale
+/v1/search?variant-of=https://solo.example/machines/elbe&min-term=..12
+/v1/search?attested-strict=gaia-x
+/v1/search?vcpu=many
+/v1/participants/PARTICIPANT/entries/MACHINE/meta
+/v1/participants/PARTICIPANT/entries?limit=1&cursor=NONE
+POST /v1/account/row Title,Type,Price|Size,Service,5 EUR/month
+POST /v1/account/row Title,Type,Price|Size,Service,five
+POST /v1/account/review/participants/PARTICIPANT/identity {}
+$ clock
+$ rules mirror list
+$ rules identity list
+$ search vcpu:>=8 sort:monthly --facets=all
+$ search vcpu:stated --collapse=service
+$ search origin:copy
+$ get https://solo.example/machines/e8
+$ import list.json --base urn:list: --from https://list.example/prices --dry-run
+$ recover PARTICIPANT --dry-run
 """}
 
 
@@ -178,6 +201,8 @@ def ask(address, line):
     """Status, media type and body of an answer; JSON as what it is."""
     method, path, body = re.fullmatch(r"(?:([A-Z]+) )?(\S+)(?: (.*))?", line).groups()
     headers = {"Content-Type": "application/json", "Accept": "*/*"}
+    if path == "/v1/account/row":  # its body is CSV, here with "|" between the lines
+        headers["Content-Type"], body = "text/csv", body.replace("|", "\n")
     if path.startswith("/v1/account/"):
         variable = "GOVERNOR_TOKEN" if path.startswith("/v1/account/review") else "ADMIN_TOKEN"
         headers["Authorization"] = f"Bearer {os.environ[variable]}"
@@ -221,6 +246,9 @@ def ids(address, release):
         tenant = next(it for it in get("/v1/participants")["participants"]
                       if it["name"] == "Tenant")
         known.update(LABELLED=offer["key_hash"], TENANT=tenant["participant"], HEAD=tenant["head"])
+    if release >= (0, 6):
+        size = get("/v1/entries?list=1&key=https://solo.example/machines/e8")["entries"][0]
+        known["MACHINE"] = size["key_hash"]
     return known
 
 

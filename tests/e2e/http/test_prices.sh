@@ -89,8 +89,8 @@ curl -s "$url/mcp" -H 'Content-Type: application/json' -H 'Accept: application/j
 ordered_jq -c '.result.structuredContent.hits[0].monthly | [.amount, .assumes[0], (.excludes | sort)]' <answer >out
 said '[4.65,"730 hours",["0.05 EUR/GB-month (Disk)","1 EUR/TB (Traffic)"]]'
 
-# A released node would search for the filter as text.
-if [ -n "${RELEASED:-}" ]; then
+# A node before 0.6 would search for the filter as text.
+if released_before 0.6; then
     ! "$FEDCAT" search --home old 'monthly:<5' >out 2>&1 || fail "$(cat out)"
     said 'release'
 fi

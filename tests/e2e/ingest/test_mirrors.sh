@@ -1,6 +1,6 @@
 #!/bin/bash
 # A member mirrors a public register. With RELEASED, a node of that release carries the rows to the
-# buyer, and attests nothing by them.
+# buyer. Before 0.6, it attests nothing by them.
 # shellcheck disable=SC2154 # labels.sh sets e2e
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/labels.sh
@@ -69,7 +69,11 @@ is "FedRAMP, Cloud Observatory, $site/products.json, matched_by_name" describe b
 fc buyer get --about $key >out
 said "FedRAMP · copied by Cloud Observatory"
 eventually 60 same_digest buyer relay
-[ -z "${RELEASED:-}" ] || is "" hits relay provider-attested:fedramp
+if released_before 0.6; then
+    is "" hits relay provider-attested:fedramp
+else
+    becomes nimbus-govcloud hits relay attested:fedramp:high
+fi
 
 # A row waits for its holder.
 join "Latecomer" https://late.example "Late Mail"

@@ -124,7 +124,11 @@ mv whole.json "$site/first.json"
 
 if [ -n "${RELEASED:-}" ]; then
     before=$(digest hub)
-    "$RELEASED" source run nimbus --home hub >out 2>&1 && fail "$RELEASED has harvested the list"
+    if released_before 0.6; then
+        "$RELEASED" source run nimbus --home hub >out 2>&1 && fail "$RELEASED has harvested the list"
+    else
+        says 0 unchanged "$RELEASED" source run nimbus --home hub
+    fi
     "$RELEASED" source pause nimbus --home hub >/dev/null
     fc hub source resume nimbus >/dev/null
     says 0 unchanged fc hub source run nimbus
@@ -175,6 +179,6 @@ start hub
 eventually 60 same_digest hub peer
 node=peer
 becomes "l m m s s" ids "price:<25EUR/month"
-[ -z "${RELEASED:-}" ] || exit 0
+if released_before 0.6; then exit 0; fi
 becomes "m s" ids "list:current vcpu:2"
 [ -z "$(traces peer zyxwvut)" ] || fail "the query of the list's URL has reached the peer"

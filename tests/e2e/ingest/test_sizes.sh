@@ -54,7 +54,7 @@ is null describe hub $s/compute '.attestations[0].caveats'
 fc hub get --about $s/late | grep -q 'Attested for its service' || fail "the caveat is not shown"
 is "early grandchild" sized "" --collapse service
 is 6 eval "fc hub search --json --collapse service 'variant-of:$s/compute' | jq '.hits[0].more'"
-if [ -n "${RELEASED:-}" ]; then
+if released_before 0.6; then
     becomes compute hits shop "kind:service attested:gaia-x-l2"
 else
     node=shop becomes "early larger late" sized attested:gaia-x-l2
