@@ -1,6 +1,6 @@
 /* The page of a running node in a headless browser.
  *   node web.mjs URL PROOF [SHOTS]     FEDCAT, SCRATCH: the program and where the nodes live; NODE_PID;
- *                                      ONLY=searching,tongues: these alone */
+ *                                      ONLY=search,tongues: only these parts or functions */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { openSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
@@ -338,9 +338,28 @@ async function tongues() {
   await close();
 }
 
+/* Each part is a test of its own, with a fresh federation. tests/CMakeLists.txt reads their names. */
+const parts = {
+  messages: [messages],
+  search: [below, searching, slowResponses],
+  buying: [buying],
+  accessibility: [onPaper, inForcedColours, heard, nowhere],
+  entries: [entryAndProof, offers, proofFiles, states, signatures, directions, copies],
+  datasets: [datasets, inWords, datasetPage, reuse, smallScreens, frame],
+  languages: [others, tongues, likeness],
+  purchasing: [purchasing],
+  attestations: [attestations],
+  machines: [machines],
+  gossip: [manyNodes, homeLine, largeMap, changesInWords, pulses, hiddenTitles, earlierChanges],
+  feeds: [contested, frozen, proxied],
+  changes: [changes],
+};
+
 try {
   const only = process.env.ONLY?.split(",");
-  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, reuse, smallScreens, frame, others, tongues, likeness, purchasing, attestations, machines, manyNodes, homeLine, largeMap, changesInWords, pulses, hiddenTitles, earlierChanges, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
+  const chosen = Object.entries(parts).flatMap(([part, runs]) => runs.filter((it) => !only || only.includes(part) || only.includes(it.name)));
+  assert.ok(chosen.length > 0, `ONLY=${only} names no part and no function`);
+  for (const run of chosen) await run();
   console.log(`${checked()} checks of the page`);
 } catch (error) {
   for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("main").innerText()).slice(0, 500));
