@@ -67,7 +67,9 @@ def digest_of(file: str) -> str:
 
 
 def needing_analysis(files: list[str], release: str | None) -> set[str]:
-    """The files of which an input differs from the release's. Without a release, all do."""
+    """The files that differ from the release's, and for each header that does, one file that
+    includes it. Analysing all of those would let one edit double the linter's time. Without a
+    release, or with other settings, it is all files."""
     if not release:
         return set(files)
     listing, diff = (subprocess.run(["git", *arguments], capture_output=True, text=True)
@@ -76,7 +78,15 @@ def needing_analysis(files: list[str], release: str | None) -> set[str]:
     same = set(listing.stdout.split("\0")) - set(diff.stdout.split("\0"))
     if diff.returncode != 0:  # as in a shallow clone
         return set(files)
-    return {file for file in files if not inputs_of(file).union(SETTINGS) <= same}
+    if not same.issuperset(SETTINGS):
+        return set(files)
+    edited = {file for file in files if file not in same}
+    inputs = {file: inputs_of(file) for file in files}
+    covered = set[str]().union(*(inputs[file] for file in edited))
+    for header in sorted(set[str]().union(*inputs.values()) - same - covered):
+        users = [file for file in files if header in inputs[file]]
+        edited.add(max(users, key=lambda it: len(os.path.commonprefix([it, header]))))
+    return edited
 
 
 class Checker:
@@ -159,7 +169,7 @@ def main() -> int:
     parser.add_argument("--generate", action="store_true",
                         help="first build the generated headers that the files include")
     parser.add_argument("--release", metavar="COMMIT",
-                        help="no path analysis where a file and its headers are as in this commit")
+                        help="path analysis only of what has been edited since this commit")
     parser.add_argument("build", help="the folder that has compile_commands.json")
     parser.add_argument("files", nargs="+")
     options = parser.parse_args()
