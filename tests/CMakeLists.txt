@@ -4,10 +4,6 @@ include(add_test.cmake)
 set(long_tests e2e_test_bounded_work e2e_test_federation_life e2e_test_mapping_limits
     e2e_test_old_index e2e_test_own_labels e2e_test_replacements e2e_test_source_deletions
     robustness sim_capture sim_check_broken_takedown sim_check_on_disk sim_examples sim_studies)
-# These run for half a minute or more, so they start early. Other tests give their COST themselves.
-set(slow_tests e2e_test_conditions e2e_test_http_limits e2e_test_labels e2e_test_ldes e2e_test_oai
-    e2e_test_own_labels e2e_test_restore_peers e2e_test_restore_unpinned test_index
-    test_journal_powercut test_ledger_order test_transport)
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 
 file(GLOB support CONFIGURE_DEPENDS support/*.c)
@@ -30,8 +26,10 @@ set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(checked ${here}/threads/checked)
 if(FEDCAT_SANITIZE)
     set(unsanitized_labels nightly)
+    set(unit_labels always)
 else()
     set(sanitized_labels sanitized)
+    set(unit_labels sanitized)
 endif()
 add_subdirectory(unit)
 if(FEDCAT_TSAN)
@@ -62,8 +60,7 @@ foreach(source ${fuzzers})
         target_link_options(${name} PRIVATE -fsanitize=fuzzer)
     else()
         target_link_libraries(${name} PRIVATE fc_fuzz_replay)
-        fc_add_test(${name} COMMAND ${name} ${here}/fuzz/corpus/${name}
-                    LABELS ${sanitized_labels})
+        fc_add_test(${name} COMMAND ${name} ${here}/fuzz/corpus/${name} LABELS ${unit_labels})
     endif()
 endforeach()
 
@@ -81,7 +78,7 @@ add_library(large_pages MODULE tools/large_pages.c)
 add_library(jitter MODULE tools/jitter.c) # for tests/run --jitter
 target_link_libraries(jitter PRIVATE fc_options)
 file(GLOB scripts CONFIGURE_DEPENDS e2e/*/test_*.sh)
-# CI runs each script once: those that feed parsers under the sanitizers, and the others without. A
+# --all runs each script once: those that feed parsers under the sanitizers, and the others without. A
 # sanitized program takes three times as long to start, so these, with their hundreds of commands or
 # their limits on memory, are among the others.
 set(unsanitized arrival_order bounded_work ces_pointers convert dsp dsp_large edc_crawl http_limits
@@ -111,7 +108,6 @@ foreach(script ${scripts})
                               LARGE_PAGES=$<TARGET_FILE:large_pages>
                               PRINT_CONTEXT=$<TARGET_FILE:print_context>)
 endforeach()
-set_tests_properties(e2e_test_federation_life PROPERTIES COST 200)
 
 add_subdirectory(runbooks)
 
@@ -121,33 +117,31 @@ if(FEDCAT_SANITIZE)
 endif()
 
 # The simulator runs the node's own code in random federations.
-fc_add_test(sim_check COMMAND fedcat-sim check --count 100 --quiet COST 100)
-fc_add_test(sim_check_on_disk COMMAND fedcat-sim check --first 20000 --count 50 --store lmdb --quiet
-            COST 40)
+fc_add_test(sim_check COMMAND fedcat-sim check --count 100 --quiet)
+fc_add_test(sim_check_on_disk COMMAND fedcat-sim check --first 20000 --count 50 --store lmdb --quiet)
 fc_add_test(sim_check_nightly COMMAND fedcat-sim check --first 101 --count 900 --quiet
             LABELS nightly TIMEOUT 3600)
 fc_add_test(sim_check_on_disk_nightly LABELS nightly TIMEOUT 3600
             COMMAND fedcat-sim check --first 20050 --count 150 --store lmdb --quiet)
 foreach(script scenarios measures realism topologies underlay commands files once_broken studies
         national figures)
-    fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim
-                COST 40)
+    fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim)
 endforeach()
 # The tests build these modules themselves; the targets give them a compile command for the linter.
 add_library(chunks MODULE EXCLUDE_FROM_ALL sim/protocols/chunks.c)
 target_include_directories(chunks PRIVATE ${PROJECT_SOURCE_DIR}/sim/protocols)
 add_library(rumour MODULE EXCLUDE_FROM_ALL sim/protocols/rumour.c)
 target_include_directories(rumour PRIVATE ${PROJECT_SOURCE_DIR}/sim/protocols)
-fc_add_test(sim_published NEEDS fedcat-sim COST 10 ENVIRONMENT CC=${CMAKE_C_COMPILER}
+fc_add_test(sim_published NEEDS fedcat-sim ENVIRONMENT CC=${CMAKE_C_COMPILER}
             COMMAND ${here}/sim/published $<TARGET_FILE:fedcat-sim>)
 add_executable(without_local_hubs ${PROJECT_SOURCE_DIR}/sim/main.c sim/without_local_hubs.c)
 target_link_libraries(without_local_hubs PRIVATE fc_sim)
 target_link_options(without_local_hubs PRIVATE
                     -Wl,--wrap=fc_local_hubs_pick,--wrap=fc_local_hubs_deadline_us)
-fc_add_test(sim_capture NEEDS fedcat-sim without_local_hubs COST 20
+fc_add_test(sim_capture NEEDS fedcat-sim without_local_hubs
             COMMAND ${here}/sim/capture $<TARGET_FILE:fedcat-sim> $<TARGET_FILE:without_local_hubs>)
-fc_add_test(sim_modules COMMAND ${here}/sim/modules $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim COST 5)
-fc_add_test(sim_study NEEDS fedcat-sim PACKAGES parallel COST 10 ENVIRONMENT CC=${CMAKE_C_COMPILER}
+fc_add_test(sim_modules COMMAND ${here}/sim/modules $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim)
+fc_add_test(sim_study NEEDS fedcat-sim PACKAGES parallel ENVIRONMENT CC=${CMAKE_C_COMPILER}
             COMMAND ${here}/sim/study $<TARGET_FILE:fedcat-sim>)
 fc_add_test(sim_examples NEEDS fedcat-sim COMMAND ${here}/sim/examples $<TARGET_FILE:fedcat-sim>
             ${PROJECT_SOURCE_DIR}/node/packaging/fedcat-sim.1)
@@ -155,49 +149,71 @@ fc_add_test(sim_examples NEEDS fedcat-sim COMMAND ${here}/sim/examples $<TARGET_
 add_subdirectory(broken)
 
 # Other people's clients, parsers and browsers against a running node.
-fc_add_script(api_description clients/api/run LABELS data)
+fc_add_script(api_description clients/api/run LABELS always data)
 fc_add_script(api_typed clients/api/typed)
 fc_add_script(found found/run)
-fc_add_script(rdf_dcat clients/rdf/run COST 60 LABELS data)
+fc_add_script(rdf_dcat clients/rdf/run LABELS data)
 fc_add_script(rdf_rounds clients/rdf/rounds)
 fc_add_script(rdf_strict clients/rdf/strict)
-fc_add_script(page_node page/run-web COST 600 TIMEOUT 3600)
-fc_add_script(page_same_answer page/run-same-answer COST 40)
-fc_add_script(page_api_reference page/run-api-reference COST 40)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS page/web.mjs)
+file(READ page/web.mjs web_tests)
+string(REGEX MATCH "const parts = {[^}]*}" web_parts "${web_tests}")
+string(REGEX REPLACE "const parts = {|: [^\n]*|}" "" web_parts "${web_parts}")
+string(REGEX MATCHALL "[a-z_]+" web_parts "${web_parts}")
+if(NOT search IN_LIST web_parts)
+    message(FATAL_ERROR "page/web.mjs: the list `parts` cannot be read, or lacks `search`")
+endif()
+foreach(part ${web_parts})
+    set(labels "")
+    if(part STREQUAL search)
+        set(labels always)
+    endif()
+    fc_add_script(page_node_${part} page/run-web ENVIRONMENT ONLY=${part} LABELS ${labels})
+endforeach()
+# In one federation, the later parts also meet what the earlier ones have published.
+fc_add_script(page_node_in_sequence page/run-web LABELS nightly TIMEOUT 3600)
+fc_add_script(page_same_answer page/run-same-answer)
+fc_add_script(page_api_reference page/run-api-reference)
 file(GLOB account_tests CONFIGURE_DEPENDS page/account_*.mjs)
 list(FILTER account_tests EXCLUDE REGEX "_fixture[.]mjs$")
 foreach(file ${account_tests})
     string(REGEX REPLACE ".*/account_(.*)[.]mjs$" "\\1" name ${file})
-    fc_add_script(page_account_${name} page/run-account COST 40 ARGUMENTS ${name})
+    fc_add_script(page_account_${name} page/run-account ARGUMENTS ${name})
 endforeach()
-fc_add_script(follow follow/run COST 100 NEEDS fedcat-manuals
+fc_add_script(follow follow/run NEEDS fedcat-manuals
               ARGUMENTS ${PROJECT_BINARY_DIR}/node/packaging/fedcat-verify.tgz)
 add_executable(make_sample page/make_sample.c)
 target_link_libraries(make_sample PRIVATE fc_test_support)
-fc_add_test(page_report COST 80 NEEDS fedcat-sim make_sample PACKAGES node chromium-headless-shell
+fc_add_test(page_report NEEDS fedcat-sim make_sample PACKAGES node chromium-headless-shell
             COMMAND ${here}/page/run $<TARGET_FILE:fedcat-sim> $<TARGET_FILE:make_sample>)
 
 # Random operations and faults on real nodes. A seed waits more than it computes.
 set(robustness NEEDS fedcat skew ENVIRONMENT SKEW=$<TARGET_FILE:skew>)
 fc_add_test(robustness COMMAND ${here}/robustness/run 1-4 --every-operation --jobs 4 --shrink 0
-            ${robustness} COST 100)
+            ${robustness})
+fc_add_test(robustness_one_seed COMMAND ${here}/robustness/run 8106 --shrink 0 ${robustness}
+            LABELS all always)
+foreach(name repeated_decision replaced_node)
+    fc_add_test(robustness_${name} COMMAND ${here}/robustness/regressions ${name} ${robustness}
+                LABELS all)
+endforeach()
 fc_add_test(robustness_more COMMAND ${here}/robustness/run 5-60 ${robustness} LABELS nightly
-            TIMEOUT 7200 COST 500)
+            TIMEOUT 7200)
 fc_add_test(robustness_broken COMMAND ${here}/robustness/self_test broken ${robustness}
-            LABELS nightly COST 100)
+            LABELS nightly)
 set(released ${PROJECT_BINARY_DIR}/released/fa2405e/fedcat)
 fc_add_test(robustness_fa2405e_fails COMMAND ${here}/robustness/self_test fa2405e
-            ${robustness} RELEASED=${released} LABELS nightly history COST 100)
+            ${robustness} RELEASED=${released} LABELS nightly history)
 set_tests_properties(robustness_fa2405e_fails PROPERTIES FIXTURES_REQUIRED fa2405e)
 set(released ${PROJECT_BINARY_DIR}/released/0946ab1/fedcat)
 fc_add_test(robustness_0946ab1_fails COMMAND ${here}/robustness/self_test 0946ab1
-            ${robustness} RELEASED=${released} LABELS nightly history COST 100)
-fc_add_test(robustness_0946ab1_passes ${robustness} LABELS nightly history COST 100
+            ${robustness} RELEASED=${released} LABELS nightly history)
+fc_add_test(robustness_0946ab1_passes ${robustness} LABELS nightly history
             COMMAND ${here}/robustness/run 1-4 --fedcat ${released} --known-faults 0.4 --shrink 0)
 set_tests_properties(robustness_0946ab1_fails robustness_0946ab1_passes
                      PROPERTIES FIXTURES_REQUIRED 0946ab1)
 set(released ${PROJECT_BINARY_DIR}/released/1e6be05/fedcat)
-fc_add_test(robustness_1e6be05_passes ${robustness} LABELS nightly history COST 100
+fc_add_test(robustness_1e6be05_passes ${robustness} LABELS nightly history
             COMMAND ${here}/robustness/run 1-4 --fedcat ${released} --known-faults 0.3 --shrink 0)
 set_tests_properties(robustness_1e6be05_passes PROPERTIES FIXTURES_REQUIRED 1e6be05)
 
@@ -213,25 +229,27 @@ fc_add_script(manual_first_pages manual/first_pages NEEDS fedcat-sim)
 # The project itself: source rules, lint, the demo, build folders and packages.
 fc_add_test(source_check COMMAND ${here}/check-source LABELS first)
 fc_add_test(runner COMMAND python3 -B ${here}/runner/test_runner.py)
+fc_add_test(runner_budget COMMAND python3 -B ${here}/runner/test_budget.py)
 foreach(part format python shell workflows)
-    fc_add_test(lint_${part} COMMAND ${here}/check-new --only ${part} LABELS all first PACKAGES lint)
+    fc_add_test(lint_${part} COMMAND ${here}/check-new --only ${part} LABELS all always first
+                PACKAGES lint)
 endforeach()
-fc_add_test(lint_javascript COMMAND ${here}/check-new --only javascript LABELS all first
+fc_add_test(lint_javascript COMMAND ${here}/check-new --only javascript LABELS all always first
             PACKAGES lint node)
 # clang-tidy needs the headers that the build generates.
 set(tidy ${here}/check-new --only c)
 fc_add_test(lint_c COMMAND ${tidy} --release ${latest_release} ${PROJECT_BINARY_DIR}
-            LABELS all first NEEDS fedcat PACKAGES lint TIMEOUT 3000)
+            LABELS all always first NEEDS fedcat PACKAGES lint TIMEOUT 3000)
 fc_add_test(lint_c_all_paths COMMAND ${tidy} ${PROJECT_BINARY_DIR}
-            LABELS nightly NEEDS fedcat PACKAGES lint TIMEOUT 7200 COST 400)
+            LABELS nightly NEEDS fedcat PACKAGES lint TIMEOUT 7200)
 fc_add_test(tidy_shortcuts COMMAND python3 -B ${here}/lint/test_tidy.py LABELS all PACKAGES lint)
 fc_add_test(demo COMMAND ${PROJECT_SOURCE_DIR}/node/demo --once NEEDS fedcat
-            ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR} LABELS all)
+            ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR} LABELS all readme)
 fc_add_test(build_folder COMMAND ${here}/tools/build_folder LABELS all PACKAGES bench)
 fc_add_test(package_built_in COMMAND ${here}/package/built_in ${PROJECT_BINARY_DIR} LABELS all
             NEEDS fedcat fedcat-sim fedcat-manuals)
 # All three pack in the build folder. Two also boot machines, and upgrade one from a release.
-set(package NEEDS fedcat fedcat-sim fedcat-manuals TIMEOUT 2400 COST 500 PACKAGES package)
+set(package NEEDS fedcat fedcat-sim fedcat-manuals TIMEOUT 2400 PACKAGES package)
 fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} LABELS all ${package})
 fc_add_test(package_machines COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} ${latest_release}
             LABELS nightly history ${package})
@@ -239,11 +257,11 @@ fc_add_test(package_first_release COMMAND ${here}/package/run ${PROJECT_BINARY_D
             LABELS nightly history ${package} history)
 set_tests_properties(package package_machines package_first_release PROPERTIES RESOURCE_LOCK cpack)
 fc_add_test(package_arm64 COMMAND ${here}/package/arm64 LABELS nightly NEEDS fedcat
-            PACKAGES package TIMEOUT 14400 COST 900)
+            PACKAGES package TIMEOUT 14400)
 # tests/run adds FEDCAT_BENCH when it runs these.
 fc_add_test(bench_peers COMMAND ${here}/bench/peers --offers 200 --rounds 2 --only floor,sqlite
             LABELS all NEEDS fedcat fedcat-pair fedcat-floor fedcat-bench fedcat-published fedcat-answers)
-fc_add_test(bench_peers_search COST 50 LABELS all NEEDS fedcat fedcat-pair PACKAGES postgresql
+fc_add_test(bench_peers_search LABELS all NEEDS fedcat fedcat-pair PACKAGES postgresql
             COMMAND ${here}/bench/peers --offers 200 --rounds 1 --only fedcat,postgresql)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)

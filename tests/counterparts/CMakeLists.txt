@@ -12,5 +12,5 @@ foreach(script ${scripts})
         list(APPEND sections venv)
     endif()
     fc_add_test(counterpart_${name} COMMAND bash ${script} LABELS nightly NEEDS fedcat
-                PACKAGES ${sections} COST 100)
+                PACKAGES ${sections})
 endforeach()

@@ -17,12 +17,15 @@ set(e2e ${here}/../e2e)
 set(programs ${PROJECT_BINARY_DIR}/released)
 
 # Sets `labels` for a test that needs the programs of these commits. CI builds only the latest
-# release, so a test that needs any other runs nightly.
-function(choose_labels commits)
-    if(commits STREQUAL latest)
-        set(labels all history PARENT_SCOPE)
-    else()
+# release, so a test that needs any other runs nightly. Every CI run has the guards of stored data
+# and of the interface, and one mixed federation.
+function(choose_labels name commits)
+    if(NOT commits STREQUAL latest)
         set(labels all history nightly PARENT_SCOPE)
+    elseif(name MATCHES "_(answers|rollback|upgrade_.*|joins)$")
+        set(labels all history always PARENT_SCOPE)
+    else()
+        set(labels all history PARENT_SCOPE)
     endif()
 endfunction()
 
@@ -37,7 +40,7 @@ function(add_mixed_test name)
         math(EXPR number "${number} + 1")
         set(variable RELEASED_${number})
     endforeach()
-    choose_labels("${test_RELEASES}")
+    choose_labels(${name} "${test_RELEASES}")
     fc_add_test(${name} COMMAND bash ${test_COMMAND} LABELS ${labels} NEEDS fedcat skew withholding_hub
                 ENVIRONMENT ${variables} SKEW=$<TARGET_FILE:skew>
                             WITHHOLDING_HUB=$<TARGET_FILE:withholding_hub>)
@@ -61,9 +64,13 @@ foreach(commit version IN ZIP_LISTS releases versions)
     if(version VERSION_LESS 0.3)
         set(packages history)
     endif()
-    choose_labels(${commit})
-    fc_add_test(${name}_build COMMAND ${here}/build ${commit} ${programs}/${commit}/fedcat
-                LABELS ${labels} PACKAGES ${packages} COST 100)
+    set(options "")
+    if(commit STREQUAL latest) # its instructions are counted too
+        set(options --optimised --with-simulator)
+    endif()
+    choose_labels(${name}_build ${commit})
+    fc_add_test(${name}_build COMMAND ${here}/build ${commit} ${programs}/${commit}/fedcat ${options}
+                LABELS ${labels} PACKAGES ${packages})
     set_tests_properties(${name}_build PROPERTIES FIXTURES_SETUP ${commit})
 
     set(mixed RELEASES ${commit} COMMAND)
@@ -98,6 +105,11 @@ foreach(commit version IN ZIP_LISTS releases versions)
         add_mixed_test(${name}_upgrade_sheet ${mixed} ${e2e}/ingest/test_sheet_old_export.sh)
         add_mixed_test(${name}_upgrade_services ${mixed} ${e2e}/ingest/test_sheet_old_services.sh)
     endif()
+    if(version VERSION_GREATER_EQUAL 0.6)
+        foreach(script mirrors price_lists)
+            add_mixed_test(${name}_upgrade_${script} ${mixed} ${here}/upgrade/${script})
+        endforeach()
+    endif()
     if(version VERSION_GREATER_EQUAL 0.5)
         foreach(script attestations pins receipts there_and_back)
             add_mixed_test(${name}_upgrade_${script} ${mixed} ${here}/upgrade/${script})
@@ -116,10 +128,14 @@ foreach(commit version IN ZIP_LISTS releases versions)
     endif()
 endforeach()
 
+fc_add_test(instructions LABELS all history always NEEDS fedcat fedcat-sim PACKAGES valgrind
+            COMMAND ${here}/../instructions/run ${latest} ${programs}/${latest}/fedcat
+                    $<TARGET_FILE:fedcat>)
+set_tests_properties(instructions PROPERTIES FIXTURES_REQUIRED ${latest})
+
 set(life ${e2e}/sync/test_federation_life.sh)
 add_mixed_test(release_${latest}_federation_life RELEASES ${latest} COMMAND ${life})
 add_mixed_test(release_federation_life RELEASES ${releases} COMMAND ${life})
-set_tests_properties(release_${latest}_federation_life release_federation_life PROPERTIES COST 200)
 add_mixed_test(release_three_versions RELEASES dc251d5 3f56db3 COMMAND ${here}/together new)
 add_mixed_test(release_1e6be05_robustness_fails RELEASES 1e6be05
                COMMAND ${here}/../robustness/finds_faults)

@@ -3,28 +3,35 @@
 import os
 import subprocess
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from costs import Cost
 from errors import StepFailed
 from processes import Processes
-from registry import ADDRESSES, PLAIN, THREADS, Build, Tests, needed, read_tests
-from stages import stage
+from registry import ADDRESSES, PLAIN, THREADS, Build, Step, Tests, needed, read_tests, steps_of
+from stages import say, stage
 
 INSTALLING = threading.Lock()  # apt runs only once at a time
 BUILDING = {build: threading.Lock() for build in (PLAIN, ADDRESSES, THREADS)}  # each has one log
 
 
-def install(sections: list[str]) -> None:
+def install(sections: list[str]) -> Cost:
     """It keeps the terminal, where sudo may ask for a password."""
     if not sections:
-        return
+        return Cost(0, 0)
     with INSTALLING, stage(f"checking and installing packages ({', '.join(sections)})"):
-        if subprocess.run(["node/install-packages", *sections]).returncode != 0:
-            raise StepFailed("installing packages", "see apt's lines above")
+        start = time.monotonic()
+        child = subprocess.Popen(["node/install-packages", *sections])
+        _, status, usage = os.wait4(child.pid, 0)
+        child.returncode = os.waitstatus_to_exitcode(status)
+    if child.returncode != 0:
+        raise StepFailed("installing packages", "see apt's lines above")
+    return Cost(usage.ru_utime + usage.ru_stime, time.monotonic() - start)
 
 
-def build_targets(processes: Processes, build: Build, *arguments: str) -> None:
+def build_targets(processes: Processes, build: Build, *arguments: str) -> Cost:
     log = Path(f"{build.folder}.log")
     # The sanitizers' builds take the time that running tests leave.
     priority = ["nice", "-n", "19"] if build.sanitizer else []
@@ -32,6 +39,7 @@ def build_targets(processes: Processes, build: Build, *arguments: str) -> None:
         done = processes.run([*priority, "node/build", build.folder, *arguments], log)
     if done.status != 0:
         raise StepFailed(f"building {build.folder} (see {log})", done.output)
+    return Cost(done.cpu_s, done.seconds)
 
 
 def configure(processes: Processes, build: Build, benchmarks: bool) -> Tests:
@@ -55,15 +63,32 @@ def configure(processes: Processes, build: Build, benchmarks: bool) -> Tests:
         return read_tests(build)
 
 
-def prepare(processes: Processes, build: Build, part: str, tests: Tests) -> None:
-    """Installs and builds at the same time, and gives the tests their programs."""
-    targets = needed(tests.values(), "target")
+def take_step(processes: Processes, build: Build, step: Step) -> None:
+    """Installs or builds one thing, and prints its cost in the form that costs.py reads."""
+    if step.folder:
+        with stage(step.name):
+            cost = build_targets(processes, build, step.item)
+    else:
+        cost = install([step.item])
+    say(f"== {step.name} took {cost.seconds:.1f} s, {cost.cpu_s:.1f} s of CPU")
+
+
+def prepare(processes: Processes, build: Build, part: str, tests: Tests,
+            measured: set[Step]) -> None:
+    """Installs and builds at the same time, and gives the tests their programs. The steps in
+    `measured` come afterwards and one by one, so that each shows its own cost."""
+    targets = [it for it in needed(tests.values(), "target")
+               if Step(build.folder, it) not in measured]
+    sections = [it for it in needed(tests.values(), "packages") if Step("", it) not in measured]
     with ThreadPoolExecutor(max_workers=1) as background:
-        installing = background.submit(install, needed(tests.values(), "packages"))
+        installing = background.submit(install, sections)
         if targets:
             with stage(f"building for {part} in {build.folder}"):
                 build_targets(processes, build, *targets)
         installing.result()
+    for step in dict.fromkeys(step for test in tests.values() for step in steps_of(test)):
+        if step in measured:
+            take_step(processes, build, step)
     if not all(test.command for test in tests.values()):
         registered = read_tests(build)
         for name, test in tests.items():

@@ -1,4 +1,4 @@
-"""For --changed: the files that differ from a commit, and the tests nearest to them.
+"""For --changed and CI: the files that differ from a commit, and the tests nearest to them.
 
 Nearness is a guess from names and folders. The answer is quick, and replaces no full run.
 """
@@ -6,6 +6,7 @@ Nearness is a guess from names and folders. The answer is quick, and replaces no
 import os
 import re
 import subprocess
+from functools import cache
 from pathlib import Path, PurePath
 
 from errors import UsageError
@@ -18,11 +19,23 @@ AREAS = {
     "node/demo": ("demo",),
     "node/http/v1/openapi.json": ("api_",),
     "node/packaging/": ("package",),
-    "node/web/": ("page_node",),
+    "node/web/account/": ("page_account_", "page_node_messages"),
+    "node/web/": ("page_node_",),
     "sim/assets/": ("page_report",),
     "sim/scenarios/": ("sim_scenarios",),
     "tests/run": ("runner",),
 }
+# Prefixes of the long tests that exercise a whole folder. Only CI adds them, because they would
+# make --changed slow.
+BROAD_AREAS = {
+    "net/": ("e2e_test_federation_life", "robustness", "sim_capture", "sim_check_on_disk"),
+    "node/cmd/node/recovery/": ("e2e_test_replacements", "robustness"),
+    "node/daemon/": ("all_threads", "robustness"),
+    "node/http/": ("api_", "page_same_answer", "rdf_"),
+    "sim/": ("sim_",),
+    "store/core/": ("e2e_test_federation_life", "robustness", "sim_check_on_disk"),
+}
+RECENT_COMMITS = 60  # in a clean clone origin/main is HEAD, so these stand for the change
 MANUAL_READERS = ("api_", "e2e_", "runbook_")  # tests that may run the commands of a page
 SOURCES = ("store/", "net/", "node/", "sim/")
 
@@ -53,6 +66,21 @@ def changed_files(base: str) -> list[str]:
     return sorted(set(names.split("\0")) - {""})
 
 
+def files_by_recency(base: str) -> list[list[str]]:
+    """The uncommitted files, and then those of each commit after `base`, the newest first. Each
+    file is listed once. Without a base, the latest commits count."""
+    commits = [f"--max-count={RECENT_COMMITS}", "HEAD"]
+    if base:
+        commits = [f"{base}..HEAD"]
+    groups = [changed_files("HEAD")]
+    seen = {"", *groups[0]}
+    for commit in git("rev-list", "--topo-order", *commits).split():
+        names = git("show", "-z", "--format=", "--name-only", "--no-renames", commit).split("\0")
+        groups.append(sorted(set(names) - seen))
+        seen.update(names)
+    return groups
+
+
 def own_files(tests: Tests) -> dict[str, set[PurePath]]:
     """For each test, the scripts and inputs in its command, or else its C file."""
     programs = {path.stem: path for kind in ("unit", "fuzz")
@@ -75,11 +103,18 @@ def in_nearest_folder(path: PurePath, files: dict[str, set[PurePath]]) -> set[st
     return set()
 
 
+@cache
+def contents_of(path: PurePath) -> bytes:
+    if not Path(path).is_file():
+        return b""
+    return Path(path).read_bytes()
+
+
 def mentioning(path: PurePath, files: dict[str, set[PurePath]]) -> set[str]:
     """The tests whose own files name this one."""
     pattern = re.compile(rb"(?<![\w.-])" + re.escape(path.name.encode()) + rb"(?![\w-])")
     return {name for name, own in files.items()
-            if any(Path(it).is_file() and pattern.search(Path(it).read_bytes()) for it in own)}
+            if any(pattern.search(contents_of(it)) for it in own)}
 
 
 def near_source(path: PurePath, files: dict[str, set[PurePath]]) -> set[str]:
@@ -96,13 +131,13 @@ def near_test_file(path: PurePath, files: dict[str, set[PurePath]]) -> set[str]:
     return owners or (path.suffix and mentioning(path, files)) or in_nearest_folder(path, files)
 
 
-def nearest_tests(changed: list[str], tests: Tests) -> set[str]:
-    files = own_files(tests)
+def nearest_tests(changed: list[str], files: dict[str, set[PurePath]]) -> set[str]:
+    """`files` is what own_files gives for the tests to choose from."""
     found: set[str] = set()
     for file in changed:
         path = PurePath(file)
         prefixes = next((it for area, it in AREAS.items() if file.startswith(area)), ())
-        found |= {name for name in tests if name.startswith(prefixes)}
+        found |= {name for name in files if name.startswith(prefixes)}
         if path.suffix == ".md":
             found |= {name for name in mentioning(path, files) if name.startswith(MANUAL_READERS)}
         elif file.startswith("tests/") and not prefixes:
@@ -110,3 +145,9 @@ def nearest_tests(changed: list[str], tests: Tests) -> set[str]:
         elif file.startswith(SOURCES) and not prefixes:
             found |= near_source(path, files)
     return found
+
+
+def long_tests_near(changed: list[str], files: dict[str, set[PurePath]]) -> set[str]:
+    prefixes = tuple(prefix for area, of_area in BROAD_AREAS.items() for prefix in of_area
+                     if any(file.startswith(area) for file in changed))
+    return nearest_tests(changed, files) | {name for name in files if name.startswith(prefixes)}

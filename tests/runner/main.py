@@ -1,8 +1,10 @@
 """Installs what the tests need, builds and runs them, and counts the results.
 
 A failure is printed when it happens, and the test is not run again. The last line is
-"N passed, N failed, N skipped". Where CI is set, warnings are errors, and a run that chooses no
-tests is one with --all. NAME, --changed and --failed add up.
+"N passed, N failed, N skipped". NAME, --changed and --failed add up.
+
+Where CI is set, warnings are errors, and a run that chooses no tests keeps to a budget: after a
+fixed part, it runs the long tests nearest to the latest commits and a share of all others.
 
 Tests first run as in a plain clone, without the public data. Those that ask for it
 then run again with it, if FEDCAT_TEST_DATA or ../shared/data has it (docs/develop/testing.md).
@@ -34,7 +36,8 @@ def read_options() -> argparse.Namespace:
                         help="only lint the files that differ from origin/main, and run the tests "
                         "nearest to them")
     parser.add_argument("--since", metavar="COMMIT",
-                        help="--changed, compared with this commit instead")
+                        help="--changed, compared with this commit instead; for CI's budget, the "
+                        "commit after which the change begins")
     parser.add_argument("--failed", action="store_true",
                         help="only the tests that failed when they last ran, in any build")
     parser.add_argument("--fail-fast", action="store_true", help="stop at the first failure")
@@ -76,7 +79,9 @@ def read_selection(options: argparse.Namespace) -> Selection:
     base = find_base(options.since) if options.changed or options.since else ""
     selection = Selection(options.names, options.failed, base, options.all or options.nightly,
                           options.nightly, set(options.without))
-    selection.everything |= bool(os.environ.get("CI")) and not selection.is_narrowed
+    if os.environ.get("CI") and not (options.names or options.changed or options.failed):
+        selection.within_budget = not (selection.everything or options.build)
+        selection.everything |= not selection.is_narrowed
     return selection
 
 
@@ -95,10 +100,25 @@ def start(run: Run, options: argparse.Namespace) -> None:
                 run.run_build(build)
 
 
+def commands_for_failures(run: Run) -> list[str]:
+    """The next commit may leave out a test that has failed, so it must be run by its name."""
+    lines = []
+    for build, option in (PLAIN, []), (ADDRESSES, ["--sanitize"]), (THREADS, ["--threads"]):
+        names = sorted(failed_names(build) & run.planned(build).keys())
+        if names:
+            lines.append(" ".join(["    ./tests/run", *option, *names]))
+    if lines:
+        lines.insert(0, "The next run may leave out what has failed. Before you submit again, "
+                        "these must pass:")
+    return lines
+
+
 def remarks(run: Run) -> list[str]:
     """What the totals do not say: which tests did not run."""
     if run.scheduler.processes.stopping.is_set():
         return ["The run was stopped before all tests had run."]
+    if run.plan:
+        return [*commands_for_failures(run), *run.plan.remarks()]
     if run.selection.failed and not run.scheduler.submitted and not run.scheduler.results.failed:
         return ["No test has failed since it last ran."]
     if run.left_to_all:

@@ -6,6 +6,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from costs import read_costs
+
 
 class Build(NamedTuple):
     """A build folder. `sanitizer` is the CMake option that turns one on."""
@@ -32,7 +34,6 @@ class Test:
     environment: dict[str, str] = field(default_factory=dict)
     labels: list[str] = field(default_factory=list)
     timeout_s: float = 1800
-    cost: float = 1
     fixtures_set_up: list[str] = field(default_factory=list)
     fixtures_required: list[str] = field(default_factory=list)
     locks: list[str] = field(default_factory=list)
@@ -40,6 +41,28 @@ class Test:
     @property
     def title(self) -> str:
         return self.name + self.build.suffix
+
+    @property
+    def expected_s(self) -> float:
+        """Its duration in the table of costs. A long test that has none may be the longest."""
+        if self.title in read_costs():
+            return read_costs()[self.title].seconds
+        if {"all", "nightly"}.isdisjoint(self.labels):
+            return 1
+        return float("inf")
+
+
+class Step(NamedTuple):
+    """Something that tests need: a target in a build folder, or else a section of packages."""
+
+    folder: str
+    item: str
+
+    @property
+    def name(self) -> str:
+        if self.folder:
+            return f"building {self.item} in {self.folder}"
+        return f"installing {self.item}"
 
 
 Tests = dict[str, Test]  # by name
@@ -51,8 +74,8 @@ def parse_test(build: Build, description: dict[str, Any]) -> Test:
         description["name"], build, description.get("command", []), values["WORKING_DIRECTORY"],
         dict(variable.split("=", 1) for variable in values.get("ENVIRONMENT", [])),
         values.get("LABELS", []), values.get("TIMEOUT", Test.timeout_s),
-        values.get("COST", Test.cost), values.get("FIXTURES_SETUP", []),
-        values.get("FIXTURES_REQUIRED", []), values.get("RESOURCE_LOCK", []))
+        values.get("FIXTURES_SETUP", []), values.get("FIXTURES_REQUIRED", []),
+        values.get("RESOURCE_LOCK", []))
 
 
 def read_tests(build: Build) -> Tests:
@@ -74,3 +97,13 @@ def needed(tests: Iterable[Test], kind: str) -> list[str]:
     """What these tests name in their labels of this kind, which is "target" or "packages"."""
     labels = {label for test in tests for label in test.labels}
     return sorted(label.split(":")[1] for label in labels if label.startswith(f"{kind}:"))
+
+
+def steps_of(test: Test) -> list[Step]:
+    """What must be installed and built for a test. Every program of a build shares the libraries of
+    fedcat, so that target comes first and bears their cost."""
+    targets = needed([test], "target")
+    if targets:
+        targets.insert(0, "fedcat")
+    return [*(Step("", section) for section in needed([test], "packages")),
+            *(Step(test.build.folder, target) for target in targets)]

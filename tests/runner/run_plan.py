@@ -8,6 +8,7 @@ from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import contextmanager
 from pathlib import Path
 
+from budget import Plan, plan_run
 from builder import build_targets, configure, prepare
 from errors import StepFailed, Stopped, UsageError
 from registry import ADDRESSES, PLAIN, THREADS, Build, Tests, with_fixtures
@@ -25,6 +26,7 @@ class Run:
         self.scheduler = scheduler
         self.jitter_ms = jitter_ms
         self.left_to_all = 0  # the number of tests that --all would add
+        self.plan: Plan | None = None  # within CI's budget, once the builds are configured
         self.background = ThreadPoolExecutor(max_workers=16)  # more than there are steps
         self.steps: list[Future[None]] = []
 
@@ -55,14 +57,29 @@ class Run:
         self.steps.append(self.background.submit(guarded))
         return self.steps[-1]
 
-    def choose(self, build: Build) -> Tests:
-        """Configures the build folder, and returns the selected tests with their fixtures."""
+    def configure(self, build: Build) -> Tests:
         selection = self.selection
         registered = configure(self.scheduler.processes, build, selection.needs_benchmarks(build))
         labels = {label for test in registered.values() for label in test.labels}
         unknown = selection.without - labels - {"sanitized"}
         if unknown and build is PLAIN:
             raise UsageError(f"--without: no test has the label '{min(unknown)}'")
+        return registered
+
+    def planned(self, build: Build) -> Tests:
+        """The build's tests within CI's budget, which all builds share."""
+        if not self.plan:
+            builds = PLAIN, ADDRESSES, THREADS
+            registered = dict(zip(builds, self.background.map(self.configure, builds)))
+            self.plan = plan_run(registered, self.selection.without, self.selection.base)
+        return self.plan.tests_of(build)
+
+    def choose(self, build: Build) -> Tests:
+        """Configures the build folder, and returns the selected tests with their fixtures."""
+        selection = self.selection
+        if selection.within_budget:
+            return self.planned(build)
+        registered = self.configure(build)
         chosen = selection.choose(build, registered)
         if not (chosen or selection.failed):
             raise UsageError("the options leave no test to run; "
@@ -73,7 +90,8 @@ class Run:
         return with_fixtures(chosen, registered)
 
     def prepare(self, build: Build, part: str, tests: Tests) -> None:
-        prepare(self.scheduler.processes, build, part, tests)
+        measured = self.plan.extra_steps if self.plan else set()
+        prepare(self.scheduler.processes, build, part, tests, measured)
         if self.jitter_ms > 0 and not build.sanitizer:
             build_targets(self.scheduler.processes, build, "jitter")
             library = Path(build.folder, "tests/libjitter.so").resolve()
@@ -102,7 +120,10 @@ class Run:
 
     def list_tests(self, build: Build) -> None:
         with self.counting_failed_steps():
-            print("\n".join(self.choose(build)))
+            names = list(self.choose(build))
+            if self.plan:
+                names = [test.title for test in self.plan.chosen]
+            print("\n".join(names))
 
     def run_build(self, build: Build) -> None:
         """Runs the selected tests of one build."""
@@ -111,27 +132,30 @@ class Run:
             self.prepare_and_run(build, "the tests", tests)
 
     def prepare_sanitizers(self, prepared: dict[Build, Future[Tests]]) -> None:
-        for build, future in prepared.items():
-            ready: Tests = {}
-            try:
+        try:
+            for build, future in prepared.items():
                 with self.counting_failed_steps():
                     tests = self.choose(build)
                     self.prepare(build, "the tests", tests)
-                    ready = tests
-            finally:
-                future.set_result(ready)
+                    future.set_result(tests)
+        finally:  # whatever went wrong, nobody must wait for ever
+            for future in prepared.values():
+                if not future.done():
+                    future.set_result({})
 
     def run_all_builds(self) -> None:
         """The default suite ends before browsers and servers are installed, so that it cannot rely
         on them. The sanitizers' builds use the processor time that the tests leave meanwhile. The
         many short tests under AddressSanitizer come last, because they keep it in use to the end.
         """
-        if not self.selection.nightly:
+        if not (self.selection.nightly or self.selection.within_budget):
             self.selection.without.add("sanitized")
         prepared: dict[Build, Future[Tests]] = {THREADS: Future(), ADDRESSES: Future()}
         with self.counting_failed_steps():
             tests = self.start_checks(PLAIN, self.choose(PLAIN))
             default = lacking(tests, {"all", "nightly"})
+            # Building a release takes minutes, in which the tests that need it would only wait.
+            default |= {name: test for name, test in tests.items() if test.fixtures_set_up}
             others = {name: test for name, test in tests.items() if name not in default}
             self.prepare(PLAIN, "the default suite", default)
             self.in_background(self.prepare_sanitizers, prepared)

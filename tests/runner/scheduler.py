@@ -4,6 +4,7 @@ CTest could run them too, but only one build folder at a time, and it reports wh
 """
 
 import os
+import sys
 import threading
 from collections import defaultdict
 from collections.abc import Iterable
@@ -21,6 +22,7 @@ JOBS_PER_CORE = 3  # tests with daemons, browsers or disks mostly wait
 FIRST_TESTS_MAX = 16  # more than there are tests with the label `first`
 # Stand-ins that fail. The linter installs Node.js, but the default suite must work without it.
 NOT_INSTALLED = Path(__file__).resolve().with_name("not_installed")
+ADOPT_ORPHANS = NOT_INSTALLED.with_name("adopt_orphans.py")
 
 
 def log_of(test: Test) -> Path:
@@ -44,10 +46,10 @@ class Scheduler:
         self.ended = 0
 
     def submit(self, tests: Iterable[Test]) -> list[Future[bool]]:
-        """Queues tests, the costliest first. Each future says whether its test did not fail."""
+        """Queues tests, the longest first. Each future says whether its test did not fail."""
         futures = []
         with self.guard:
-            for test in sorted(tests, key=lambda it: (not it.fixtures_set_up, -it.cost)):
+            for test in sorted(tests, key=lambda it: (not it.fixtures_set_up, -it.expected_s)):
                 required = [self.fixtures[name] for name in test.fixtures_required]
                 pool = self.first_pool if "first" in test.labels else self.pool
                 futures.append(pool.submit(self.run, test, required))
@@ -85,9 +87,11 @@ class Scheduler:
         environment = {**os.environ, **test.environment, "FEDCAT_TEST_DATA": data}
         if {"all", "nightly", "first"}.isdisjoint(test.labels):
             environment["PATH"] = f"{NOT_INSTALLED}:{environment['PATH']}"
+        command = test.command
+        if "packages:chromium-headless-shell" in test.labels:
+            command = [sys.executable, str(ADOPT_ORPHANS), *command]
         try:
-            return self.processes.run(test.command, log, test.timeout_s, test.directory,
-                                      environment)
+            return self.processes.run(command, log, test.timeout_s, test.directory, environment)
         except OSError as error:
             return Finished(1, f"it could not be started: {error}", 0, 0)
 

@@ -3,7 +3,7 @@
 import os
 from dataclasses import dataclass, field
 
-from changes import changed_files, find_base, nearest_tests
+from changes import changed_files, find_base, nearest_tests, own_files
 from errors import UsageError
 from failed_list import failed_names
 from registry import PLAIN, Build, Test, Tests
@@ -13,7 +13,8 @@ LINT_CHANGED = "lint_changed"  # the one test that CMake does not register
 
 @dataclass
 class Selection:
-    """`base` is the commit that --changed compares with, or empty."""
+    """`base` is the commit that --changed compares with, or empty. Within CI's budget, it only
+    says where the change begins."""
 
     names: list[str] = field(default_factory=list)
     failed: bool = False
@@ -21,10 +22,11 @@ class Selection:
     everything: bool = False
     nightly: bool = False
     without: set[str] = field(default_factory=set)
+    within_budget: bool = False
 
     @property
     def is_narrowed(self) -> bool:
-        return bool(self.names or self.failed or self.base)
+        return bool(self.names or self.failed or self.base) and not self.within_budget
 
     def needs_benchmarks(self, build: Build) -> bool:
         """Whether the build must have the benchmarks, whose libraries few other tests need."""
@@ -58,7 +60,7 @@ class Selection:
     def near_changes(self, build: Build, registered: Tests) -> Tests:
         """The tests nearest to the changed files, and one that lints just those files."""
         files = changed_files(self.base)
-        names = nearest_tests(files, registered) | {"source_check"}
+        names = nearest_tests(files, own_files(registered)) | {"source_check"}
         tests = {name: test for name, test in registered.items() if name in names}
         if not build.sanitizer:
             tests[LINT_CHANGED] = lint_changed(self.base, files)
@@ -83,7 +85,9 @@ def named(name: str, registered: Tests, unwanted: set[str]) -> Tests:
     The name of a file stands for the tests nearest to it."""
     if name in registered:
         return {name: registered[name]}
-    near = nearest_tests([os.path.relpath(name)], registered) if os.path.isfile(name) else ()
+    near: set[str] = set()
+    if os.path.isfile(name):
+        near = nearest_tests([os.path.relpath(name)], own_files(registered))
     found = {full: test for full, test in registered.items() if name in full or full in near}
     if not found:
         raise UsageError(f"no test has '{name}' in its name; see tests/run --nightly --list")

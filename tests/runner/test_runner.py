@@ -37,6 +37,7 @@ class Project(unittest.TestCase):
         self.write("node/install-packages", "")
         self.write(".gitignore", "/build-*")
         self.registered: dict[str, dict[str, str]] = {}
+        self.in_ci = ""
 
     def write(self, name: str, script: str) -> Path:
         path = self.root / name
@@ -55,11 +56,21 @@ class Project(unittest.TestCase):
                       f"{properties})\n"
         self.write(f"{build}/CTestTestfile.cmake", "".join(tests.values()))
 
+    def set_costs(self, costs: dict[str, float], seconds: int = 1) -> None:
+        rows = [f"{cpu_s} {seconds} {name}" for name, cpu_s in costs.items()]
+        self.write("tests/runner/costs.txt", "\n".join(rows))
+
+    def git(self, *arguments: str) -> None:
+        date = "2027-01-01T00:00:00Z"  # a commit's id decides the rotation, so it must not vary
+        subprocess.run(["git", "-c", "user.name=Test", "-c", "user.email=test@example.org",
+                        *arguments], cwd=self.root, check=True, capture_output=True,
+                       env={**os.environ, "GIT_AUTHOR_DATE": date, "GIT_COMMITTER_DATE": date})
+
     def start(self, *options: str, with_data: bool = True) -> "subprocess.Popen[str]":
         data = str(self.root / "data") if with_data else ""
         return subprocess.Popen([sys.executable, "-B", MAIN, *options], cwd=self.root, text=True,
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                                env={**os.environ, "CI": "", "FEDCAT_TEST_DATA": data})
+                                env={**os.environ, "CI": self.in_ci, "FEDCAT_TEST_DATA": data})
 
     def lines(self, *options: str, with_data: bool = True) -> list[str]:
         """The output of a run, whose status must agree with its last line."""
@@ -203,7 +214,8 @@ class Failures(Project):
         self.assertIn("FAILED: it was stopped at its time limit of 1 s", self.lines())
 
     def test_a_fixture_runs_first_and_its_failure_spreads(self) -> None:
-        self.add("user", "[ -e built ]", "FIXTURES_REQUIRED old COST 100")
+        self.add("user", "[ -e built ]", "FIXTURES_REQUIRED old")
+        self.set_costs({"user": 100}, seconds=100)
         self.add("setup", "sleep 0.3; touch built", "FIXTURES_SETUP old")
         self.assertEqual(self.lines("user")[-1], "2 passed, 0 failed, 0 skipped")
         self.add("setup", "false", "FIXTURES_SETUP old")
@@ -242,10 +254,6 @@ class Choices(Project):
         self.add("leak", "true", build="build-asan")
         self.assertEqual(self.ran("--failed"), ["leak [sanitizers]"])
         self.assertIn("No test has failed since it last ran.", self.lines("--failed"))
-
-    def git(self, *arguments: str) -> None:
-        subprocess.run(["git", "-c", "user.name=Test", "-c", "user.email=test@example.org",
-                        *arguments], cwd=self.root, check=True, capture_output=True)
 
     def test_changed_lints_and_runs_the_nearest_tests(self) -> None:
         self.write("tests/check-new", '[ "$1" = --since ] && git cat-file -e "$2"')

@@ -29,33 +29,37 @@ foreach(source ${units})
         continue()
     endif()
     # CI runs a test once, with the sanitizers, unless it does less there or must also pass without
-    # the public data.
+    # the public data. Those that it also runs without sanitizers get a program of their own in that
+    # build, so that the others need not be compiled.
     file(STRINGS ${source} differs REGEX "SANITIZED|support/data[.]h")
-    set(labels "")
-    if(name STREQUAL test_run) # means over many simulations; sim_check runs the same code
-        set(labels ${unsanitized_labels})
-    elseif(NOT differs AND NOT name IN_LIST large)
-        set(labels ${sanitized_labels})
+    set(labels ${unit_labels})
+    set(program unit_${group})
+    if(NOT FEDCAT_SANITIZE AND NOT FEDCAT_TSAN AND
+       (differs OR name IN_LIST large OR name STREQUAL test_run))
+        set(labels "")
+        set(program unit_${group}_plain)
+    elseif(name STREQUAL test_run) # means over many simulations; sim_check runs the same code
+        set(labels nightly)
     endif()
     if(name MATCHES "${alone}")
         add_unit_program(${name} ${group} ${source})
         fc_add_test(${name} COMMAND ${name} LABELS ${labels})
     else()
-        if(NOT TARGET unit_${group})
-            add_unit_program(unit_${group} ${group} main.c)
-            target_compile_definitions(unit_${group} PRIVATE
-                                       UNIT_TESTS="${CMAKE_CURRENT_BINARY_DIR}/${group}.inc")
-            list(APPEND groups ${group})
+        if(NOT TARGET ${program})
+            add_unit_program(${program} ${group} main.c)
+            target_compile_definitions(${program} PRIVATE
+                                       UNIT_TESTS="${CMAKE_CURRENT_BINARY_DIR}/${program}.inc")
+            list(APPEND programs ${program})
         endif()
-        target_sources(unit_${group} PRIVATE ${source})
+        target_sources(${program} PRIVATE ${source})
         set_source_files_properties(${source} PROPERTIES COMPILE_DEFINITIONS main=${name}_main
                                     COMPILE_OPTIONS -Wno-missing-prototypes)
-        string(APPEND list_${group} "UNIT(${name})\n")
+        string(APPEND list_${program} "UNIT(${name})\n")
         if(FEDCAT_TSAN)
-            fc_add_test(${name} COMMAND ${checked} $<TARGET_FILE:unit_${group}> ${name}
-                        NEEDS unit_${group})
+            fc_add_test(${name} COMMAND ${checked} $<TARGET_FILE:${program}> ${name}
+                        NEEDS ${program})
         else()
-            fc_add_test(${name} COMMAND unit_${group} ${name} LABELS ${labels})
+            fc_add_test(${name} COMMAND ${program} ${name} LABELS ${labels})
         endif()
     endif()
     if(name MATCHES "_powercut$")
@@ -70,6 +74,6 @@ foreach(source ${units})
         target_link_libraries(${name} PRIVATE PkgConfig::CZMQ PkgConfig::ZMQ)
     endif()
 endforeach()
-foreach(group ${groups})
-    file(CONFIGURE OUTPUT ${group}.inc CONTENT "${list_${group}}" @ONLY)
+foreach(program ${programs})
+    file(CONFIGURE OUTPUT ${program}.inc CONTENT "${list_${program}}" @ONLY)
 endforeach()
