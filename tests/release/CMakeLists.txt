@@ -65,8 +65,9 @@ foreach(commit version IN ZIP_LISTS releases versions)
         set(packages history)
     endif()
     set(options "")
-    if(commit STREQUAL latest) # its instructions are counted too
-        set(options --optimised --with-simulator)
+    if(commit STREQUAL latest)
+        # Its instructions are counted too. Another linker alone would change them by up to 3 %.
+        set(options --optimised --with-simulator ENVIRONMENT "LDFLAGS=${CMAKE_EXE_LINKER_FLAGS}")
     endif()
     choose_labels(${name}_build ${commit})
     fc_add_test(${name}_build COMMAND ${here}/build ${commit} ${programs}/${commit}/fedcat ${options}
