@@ -28,7 +28,8 @@ def offer(number):
     key = f"https://{provider}/offers/{number}"
     country = {"gx:countryCode": generator.choice(COUNTRIES)}
     return {
-        "@context": ["https://www.w3.org/ns/credentials/v2", "https://w3id.org/gaia-x/development#"],
+        "@context": ["https://www.w3.org/ns/credentials/v2",
+                     "https://w3id.org/gaia-x/development#"],
         "id": key,
         "type": ["VerifiableCredential"],
         "issuer": f"did:web:{provider}",

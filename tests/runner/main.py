@@ -103,10 +103,11 @@ def start(run: Run, options: argparse.Namespace) -> None:
 def commands_for_failures(run: Run) -> list[str]:
     """The next commit may leave out a test that has failed, so it must be run by its name."""
     lines = []
-    for build, option in (PLAIN, []), (ADDRESSES, ["--sanitize"]), (THREADS, ["--threads"]):
+    options = {PLAIN: "", ADDRESSES: " --sanitize", THREADS: " --threads"}
+    for build, option in options.items():
         names = sorted(failed_names(build) & run.planned(build).keys())
         if names:
-            lines.append(" ".join(["    ./tests/run", *option, *names]))
+            lines.append(f"    ./tests/run{option} {' '.join(names)}")
     if lines:
         lines.insert(0, "The next run may leave out what has failed. Before you submit again, "
                         "these must pass:")

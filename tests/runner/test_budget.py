@@ -98,7 +98,8 @@ class Budget(Project):
 
     def test_installs_builds_and_fixtures_are_paid_for_once(self) -> None:
         for name in "one", "two":
-            self.add(name, "true", 'LABELS "all;packages:browser;target:tool" FIXTURES_REQUIRED old')
+            self.add(name, "true",
+                     'LABELS "all;packages:browser;target:tool" FIXTURES_REQUIRED old')
         self.add("setup", "true", "LABELS nightly FIXTURES_SETUP old")
         needs = {"installing browser": 100, "building tool in build-gcc": 100,
                  "building fedcat in build-gcc": 100, "setup": 100}

@@ -32,7 +32,7 @@ struct run { /* one pass over the files */
     struct fc_publisher *publisher;
     struct fc_sheet_result *result;
     const char *path;
-    bool silent; /* this pass only checks, and reports nothing */
+    bool silent;                      /* this pass only checks, and reports nothing */
     struct document_visitor *visitor; /* may be NULL */
     struct fc_batch *batch;
     struct fc_harvest_memory *cache; /* NULL for a group, whose rows leave no trace on disk */
