@@ -15,6 +15,7 @@
 #include "node/state/access/privacy_state.h"
 #include "store/core/ledger/pins.h"
 #include "store/core/ledger/traits.h"
+#include "store/core/local/gap_notes.h"
 #include "store/core/local/imposed_keys.h"
 #include "store/core/local/settling.h"
 #include "store/util/sorted.h"
@@ -93,6 +94,30 @@ static bool report_rivals(const struct inspection *inspection)
                    fc_hex_of(&rival), version, fc_hex_of(&charter->record.hash));
     }
     return has_rival;
+}
+
+/* Reports that nodes which pinned later than this one see a member differently. */
+static void report_gap(void *ctx, const struct fc_ledger_gap *gap)
+{
+    static const char *const texts[] = {
+        [FC_LEDGER_GAP_FIRST_CERTIFICATE] =
+            "is a member on other nodes but not here, because its first certificate was signed "
+            "under a rival charter. The governors must sign that again, with fedcat review on a "
+            "node that lists the member",
+        [FC_LEDGER_GAP_REPLACED_KEY] =
+            "says that it has replaced its feed key under a rival charter, which this node cannot "
+            "check. The key in force may be lost or stolen. Its owner must run fedcat recover",
+        [FC_LEDGER_GAP_EVIDENCE] =
+            "has signed conflicting versions under a rival charter, so other nodes may show its "
+            "feed as contested. Its owner must run fedcat recover",
+    };
+    const struct inspection *inspection = ctx;
+    struct fc_participant member;
+    struct fc_span name = {0};
+    if (fc_ledger_participant(inspection->ledger, &gap->participant, &member) == FC_OK)
+        name = member.certificate->certificate.name;
+    report(inspection, FC_FINDING_RIVAL_CHARTER, gap->participant.b, "participant %.8s%s %s",
+           fc_hex_of(&gap->participant), fc_name_suffix(name).text, texts[gap->kind]);
 }
 
 /* An operator, and the charter that its checkpoint names. */
@@ -234,16 +259,18 @@ static enum fc_err report_claimed_nodes(const struct inspection *inspection)
 enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *replica,
                              uint64_t now_ms, fc_finding_visitor *visit, void *ctx)
 {
-    const struct inspection inspection = {home,   replica, fc_replica_ledger(replica),
-                                          now_ms, visit,   ctx};
+    struct inspection inspection = {home, replica, fc_replica_ledger(replica), now_ms, visit, ctx};
     struct fc_settlement settlement;
     enum fc_err err = fc_settling_state(replica, &settlement);
     if (err != FC_OK)
         return err;
     report_missing_charter(&inspection, &settlement);
     /* Operators can follow different charters only if there are rivals. */
-    if (report_rivals(&inspection))
+    if (report_rivals(&inspection)) {
         err = report_split(&inspection);
+        if (err == FC_OK)
+            err = fc_gap_notes_each(replica, report_gap, &inspection);
+    }
     report_privacy_rule(&inspection);
     if (err == FC_OK)
         err = report_imposed_keys(&inspection);

@@ -58,6 +58,31 @@ static bool is_certificate_superseded(const struct party *party, const struct fc
     return false;
 }
 
+/* Whether this is the participant's first certificate, and some nodes may lack it although a later
+ * one is in force. A node accepts no certificate of a participant without the first, and never gets
+ * that if it was signed under a charter that the node's pin had excluded (gaps.h). */
+static bool is_missing_first(const struct roll *roll, const struct party *party,
+                             const struct fc_certificate *old)
+{
+    if (old->r > 0 || !fc_certificate_has_first_keys(old) || !party->certificate)
+        return false;
+    for (size_t i = 0; i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        const struct fc_certificate *other = &slot->fact->held.certificate;
+        if (other->r > 0)
+            continue;
+        const struct slot *charter = fc_ledger_held_charter(roll, &other->charter);
+        /* Renewals have the first keys too. The one with the lowest g stands for them all. */
+        if (fc_certificate_has_first_keys(other) && (charter->chain_at > 0 || other->g < old->g))
+            return false;
+        /* The first certificate would displace one that does not continue from it. */
+        if (slot->counts && other->incarnation <= old->incarnation &&
+            !fc_certificate_same_heads(other, old))
+            return false;
+    }
+    return true;
+}
+
 /* Whether the participant was readmitted since, or its current revocation is at least as strict as
  * `old`. */
 static bool is_revocation_superseded(const struct party *party, const struct fc_revocation *old)
@@ -92,6 +117,9 @@ static bool has_lapsed(const struct fc_ledger *ledger, const struct slot *slot)
     /* A certificate or revocation has not lapsed if one in force supersedes it. Nor has a recovery,
      * which governors cannot sign. A takedown needs no further test. */
     const struct party *party = fc_ledger_party(ledger->roll, participant_of(held));
+    if (held->record.type == FC_RECORD_CERTIFICATE &&
+        is_missing_first(ledger->roll, party, &held->certificate))
+        return true;
     if (held->record.type == FC_RECORD_CERTIFICATE)
         return held->certificate.r == 0 && !is_certificate_superseded(party, &held->certificate);
     return held->record.type != FC_RECORD_REVOCATION ||
@@ -197,7 +225,9 @@ static enum fc_err write_body(const struct roll *roll, enum fc_record_type type,
         const struct party *party = fc_ledger_party(roll, &body->certificate.participant);
         if (body->certificate.r > 0)
             return FC_E_ARG;
-        if (party)
+        if (party && is_missing_first(roll, party, &body->certificate))
+            body->certificate.g = 1; /* so that the certificate in force stays so */
+        else if (party)
             follow_recoveries(party, &body->certificate);
         body->certificate.charter = *charter;
         return fc_certificate_body(&body->certificate, out);

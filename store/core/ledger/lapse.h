@@ -14,8 +14,9 @@ struct fc_decisions {
 };
 
 /* Lists the stored decisions that are not in force, and that no decision in force repeats or
- * supersedes. There are none while the chain of charters is disputed or lacks a carry list. Can
- * fail with FC_E_NOMEM. */
+ * supersedes. A member's first certificate under an excluded charter is listed once a later one is
+ * in force, because some nodes lack it (gaps.h). There are none while the chain of charters is
+ * disputed or lacks a carry list. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions *out);
 
 /* Lists the decisions that would lapse if the next charter's carry list were `hashes`, which must
@@ -33,9 +34,9 @@ const struct fc_held *fc_ledger_charter_of(const struct fc_ledger *ledger,
                                            const struct fc_record *record);
 
 /* Appends the same decision under the charter in force, unsigned. A certificate gets the feed key
- * of the latest recovery. Nodes with equal ledgers write equal bytes, so their governors'
- * signatures can be merged. Returns FC_E_ARG if the record is not a decision of the governors,
- * FC_E_FORMAT or FC_E_NOMEM. */
+ * of the latest recovery, unless it is such a first one. Nodes with equal ledgers write equal
+ * bytes, so their governors' signatures can be merged. Returns FC_E_ARG if the record is not a
+ * decision of the governors, FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_reissue(const struct fc_ledger *ledger,
                                           const struct fc_record *record, struct fc_buf *out);
 

@@ -36,7 +36,7 @@ struct fc_ledger_change {
  *   FC_E_STALE       one that stands above it is held; nothing is kept
  *   FC_E_UNKNOWN     it names a charter or certificate that is not held, or is a carry list no held
  *                    charter commits to, or a recovery certificate that extends
- *                    none that is held: come again
+ *                    none that is held (but see protocol.md, 11.5.3): come again
  *   FC_E_DENIED      a charter whose version does not follow, evidence of no contradiction, more
  *                    nodes than a feed key may describe
  *   FC_E_AGAIN       nothing more of what does not count, and no more rivals of a charter

@@ -8,7 +8,7 @@
 
 /* -- certificates ------------------------------------------------------------------------------ */
 
-static bool certificate_is_first(const struct fc_certificate *certificate)
+bool fc_certificate_has_first_keys(const struct fc_certificate *certificate)
 {
     struct fc_hash id = fc_participant_id(&certificate->feed_key, &certificate->recovery_key);
     return fc_hash_eq(&id, &certificate->participant);
@@ -19,7 +19,7 @@ static void find_first(struct party *party)
 {
     for (size_t i = 0; !party->first && i < party->certificates.count; i++) {
         const struct fc_held *held = &party->certificates.list[i]->fact->held;
-        if (held->certificate.r == 0 && certificate_is_first(&held->certificate))
+        if (held->certificate.r == 0 && fc_certificate_has_first_keys(&held->certificate))
             party->first = &held->certificate;
     }
 }
@@ -119,7 +119,7 @@ static enum fc_err check_recovery(const struct roll *roll, const struct party *p
         return FC_E_BOUND;
     if (!fc_ledger_verify(roll, &slot->fact->held.record, &certificate->recovery_key))
         return FC_E_SIGNATURE;
-    if (!fc_party_base(party, certificate))
+    if (!fc_party_base(party, certificate) && !fc_party_followed_recovery(roll, party, certificate))
         return FC_E_UNKNOWN;
     for (size_t i = 0; i < party->certificates.count; i++) {
         struct slot *other = party->certificates.list[i];
@@ -177,7 +177,7 @@ enum fc_err fc_ledger_add_certificate(const struct roll *roll, const struct slot
     if (err != FC_OK)
         return err;
     if (!party || !party->first)
-        return certificate_is_first(certificate) ? FC_OK : FC_E_UNKNOWN;
+        return fc_certificate_has_first_keys(certificate) ? FC_OK : FC_E_UNKNOWN;
     return fc_ledger_counts(roll, &certificate->charter, &slot->fact->held.record.hash)
                ? FC_OK
                : check_idle_certificate(roll, party);

@@ -90,7 +90,8 @@ static enum fc_err reveal_recovery(struct roll *roll, struct party *party, struc
                                    struct fc_ledger_change *change)
 {
     const struct slot *other = fc_party_double(party, slot);
-    if (!other)
+    /* Evidence needs their base, which a pin may have kept out (gaps.h). */
+    if (!other || !fc_party_base(party, &slot->fact->held.certificate))
         return FC_OK;
     return fc_roll_evidence(roll, other->fact->held.record.bytes, slot->fact->held.record.bytes,
                             &change->evidence);

@@ -6,6 +6,7 @@
 
 #include "store/core/ledger/frozen.h"
 #include "store/core/ledger/rules.h"
+#include "store/core/local/gap_notes.h"
 
 struct fc_local_key fc_charter_key(char kind, const struct fc_hash *charter)
 {
@@ -236,6 +237,11 @@ static enum fc_err add_trimmed(struct fc_replica *replica, const struct fc_recor
     if (replica->readers)
         fc_readers_release_old(replica->readers);
     enum fc_err err = fc_ledger_add(replica->ledger, record, &change);
+    if (err == FC_E_UNKNOWN) {
+        const enum fc_err note_err = fc_gap_notes_add(replica, record);
+        if (note_err != FC_OK)
+            return note_err;
+    }
     if (err == FC_E_NOMEM) /* it may hold half of it */
         replica->ledger_changed = true;
     if (err == FC_OK) {
