@@ -331,8 +331,8 @@ static enum fc_exit redraft(struct fc_cli *cli, const struct input *input,
 }
 
 /* Without a file, it takes the draft that was last seen in this home. */
-static enum fc_exit refresh(struct fc_cli *cli, const struct input *input,
-                            const struct fc_ledger *ledger, const struct fc_held *held)
+static enum fc_exit refresh(struct fc_cli *cli, struct input *input, const struct fc_ledger *ledger,
+                            const struct fc_held *held)
 {
     struct fc_record_file file = {0};
     struct fc_next_charter draft;
@@ -360,6 +360,8 @@ static enum fc_exit refresh(struct fc_cli *cli, const struct input *input,
                     path);
     } else {
         bool alone = input->target && file.count == (draft.carry.len > 0 ? 2u : 1u);
+        /* Only the draft that is being refreshed may be replaced without a copy. */
+        input->common.replaces_draft = alone && !input->common.out;
         status = redraft(cli, input, ledger, &draft, alone ? path : "charter-next.fcr");
     }
     fc_record_file_finish(&file);
@@ -420,7 +422,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
-    input.common.replaces_draft = strcmp(input.verb, "refresh") == 0 && !input.common.out;
     if (strcmp(input.verb, "sign") == 0)
         return fc_governance_cosign(cli, &input.common, input.target, FC_RECORD_CHARTER);
     if (strcmp(input.verb, "show") == 0)

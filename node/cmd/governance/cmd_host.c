@@ -109,7 +109,7 @@ static enum fc_exit host_all(struct fc_cli *cli, const struct input *input,
     if (status == FC_EXIT_OK && applications.len > 0) {
         enum fc_err err = fc_buf_check(&applications);
         if (err == FC_OK)
-            err = fc_output_write(cli, NULL, input->out, fc_buf_span(&applications), 0644);
+            err = fc_output_write(cli, ledger, input->out, fc_buf_span(&applications), 0644);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
     }
 

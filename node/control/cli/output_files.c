@@ -22,19 +22,38 @@ static bool has_signatures_of(const struct fc_record *copy, const struct fc_reco
     return true;
 }
 
-/* Whether the record `old` needs a backup before its file is replaced by `next`. An application
- * does if `next` has no application. A record that governors have signed does unless it is in the
- * ledger, or is in `next` with all its signatures.
+/* Whether the applicant is neither a member nor applies again in `next`. */
+static bool is_application_lost(const struct fc_record *old, const struct fc_ledger *ledger,
+                                const struct fc_record_file *next)
+{
+    struct fc_application application;
+    struct fc_participant member;
+    if (fc_application_parse(old, &application) != FC_OK)
+        return false;
+    const struct fc_hash *applicant = &application.wanted.participant;
+    if (ledger && fc_ledger_participant(ledger, applicant, &member) == FC_OK)
+        return false;
+    for (size_t i = 0; i < next->count; i++) {
+        struct fc_application other;
+        if (next->records[i].type == FC_RECORD_APPLICATION &&
+            fc_application_parse(&next->records[i], &other) == FC_OK &&
+            fc_hash_eq(&other.wanted.participant, applicant))
+            return false;
+    }
+    return true;
+}
+
+/* Whether the record `old` needs a backup before its file is replaced by `next`. A record for
+ * governors to sign does unless it is in the ledger, or is in `next` with all its signatures.
  *
  * `old_index` is the record's position in the old file. The search in `next` starts there and wraps
  * around, because signing a file does not reorder its records. */
 static bool is_lost(const struct fc_record *old, size_t old_index, const struct fc_ledger *ledger,
                     const struct fc_record_file *next)
 {
-    if (old->type == FC_RECORD_APPLICATION) /* a new application is meant to replace the old */
-        return !fc_record_file_last(next, FC_RECORD_APPLICATION);
-    const bool needs_governors = old->type == FC_RECORD_CHARTER || fc_record_is_governed(old->type);
-    if (!needs_governors || old->signature_count == 0)
+    if (old->type == FC_RECORD_APPLICATION)
+        return is_application_lost(old, ledger, next);
+    if (old->type != FC_RECORD_CHARTER && !fc_record_is_governed(old->type))
         return false;
     if (ledger && fc_ledger_find(ledger, &old->hash))
         return false;
@@ -54,13 +73,13 @@ static enum fc_err save_copy(const struct fc_cli *cli, const char *path, struct 
         return FC_E_NOMEM;
     enum fc_err err = fc_file_write(copy, bytes, 0644, false);
     if (err == FC_OK)
-        fc_cli_warn(cli, "%s had other signed records, which may not be submitted yet: kept as %s",
+        fc_cli_warn(cli, "%s had an earlier draft, which may not be submitted yet: kept as %s",
                     path, copy);
     free(copy);
     return err;
 }
 
-/* Backs up the file at `path` if replacing its contents by `next` would lose signed records. */
+/* Backs up the file at `path` if replacing its contents by `next` would lose a draft. */
 enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
                            const char *path, struct fc_span next)
 {

@@ -329,7 +329,7 @@ static enum fc_exit leave_file(struct fc_cli *cli, const struct situation *now, 
                                struct fc_span records)
 {
     char *path = fc_home_path(&cli->home, "recovery.fcr");
-    enum fc_err err = path ? fc_file_write(path, records, 0644, false) : FC_E_NOMEM;
+    enum fc_err err = path ? fc_output_write(cli, NULL, path, records, 0644) : FC_E_NOMEM;
     enum fc_exit status = strict || (now->own && !now->member) ? FC_EXIT_PARTLY : FC_EXIT_OK;
     fc_cli_warn(
         cli, "no other node is known to have the recovery, so the old key may still work there: %s",
