@@ -369,7 +369,8 @@ static enum fc_exit choose_from(struct fc_cli *cli, const char *path, enum fc_re
     return FC_EXIT_OK;
 }
 
-/* Further signatures cannot make a decision count that names an earlier charter. */
+/* Further signatures cannot make a decision count that names an earlier charter, nor save a
+ * proposal that another has overtaken. */
 static enum fc_exit check_current(struct fc_cli *cli, const char *path, const struct batch *batch,
                                   const struct fc_ledger *ledger)
 {
@@ -381,6 +382,14 @@ static enum fc_exit check_current(struct fc_cli *cli, const char *path, const st
             fc_cli_warn(cli,
                         "%s was written under a charter that is no longer in force, so "
                         "nothing was signed: fedcat review %s offers it anew",
+                        path, path);
+            return FC_EXIT_REFUSED;
+        }
+        if (batch->chosen[i] && !fc_ledger_find(ledger, &record->hash) &&
+            fc_ledger_effect(ledger, record) == FC_DECISION_OVERTAKEN) {
+            fc_cli_warn(cli,
+                        "another proposal has overtaken %s, so nothing was signed: fedcat review "
+                        "%s offers the same change on top of the rules in force",
                         path, path);
             return FC_EXIT_REFUSED;
         }

@@ -151,7 +151,8 @@ enum fc_exit fc_signed_decisions_find_omitted(struct fc_cli *cli, const struct f
         if (fc_carry_contains(draft->hashes, &record->hash))
             continue;
         if (fc_cosigned_is_settled(ledger, record) ||
-            fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED)
+            fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED ||
+            fc_ledger_effect(ledger, record) == FC_DECISION_OVERTAKEN)
             continue; /* it can no longer take effect */
 
         struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);

@@ -108,6 +108,40 @@ bool fc_takedowns_is_rule(const struct fc_record *record)
     return read_rule(record, &takedown, &rule);
 }
 
+struct tie {
+    const struct fc_ledger *ledger;
+    size_t count; /* of the rules with the highest serial */
+};
+
+static enum fc_err count_if_valid(void *ctx, const struct fc_held *held, uint64_t serial)
+{
+    (void)serial;
+    struct tie *tie = ctx;
+    if (fc_ledger_in_force(tie->ledger, &held->record.hash))
+        tie->count++;
+    return FC_OK;
+}
+
+/* Two proposals for a section that were drafted side by side have the same serial. If both are
+ * signed, only one is in force. Warns and returns true if `rule` is one of such a pair. */
+static bool warn_if_tied(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                         const struct fc_ruling *ruling, const struct fc_rule *rule)
+{
+    if (rule->kind != FC_RULE_SECTION || !ruling->held || ruling->rule.serial != rule->serial)
+        return false;
+    const struct fc_takedown *winner = &ruling->held->takedown;
+    struct tie tie = {.ledger = ledger};
+    const enum fc_err err = fc_ledger_each_section(ledger, &winner->participant, &winner->key,
+                                                   rule->serial - 1, count_if_valid, &tie);
+    if (err != FC_OK || tie.count < 2)
+        return false;
+    fc_cli_warn(cli,
+                "two proposals for the section %.*s were signed side by side, and only one is in "
+                "force; fedcat review offers the other's change on top of it",
+                (int)rule->section.len, (const char *)rule->section.data);
+    return true;
+}
+
 enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_ledger *ledger,
                                          const struct fc_record *record)
 {
@@ -116,6 +150,7 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
     if (!read_rule(record, &takedown, &rule))
         return FC_EXIT_OK;
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &takedown.participant, &takedown.key);
+    const bool is_tied = warn_if_tied(cli, ledger, &ruling, &rule);
     /* `ruling` is the rule in force for this key. It may be another record than the submitted one,
      * provided that the two have the same effect. They must be of the same kind, and rules that set
      * a section of the federation's settings must also name the same data. */
@@ -123,6 +158,8 @@ enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_led
         (rule.kind != FC_RULE_SECTION ||
          fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))
         return FC_EXIT_OK;
+    if (is_tied)
+        return FC_EXIT_REFUSED;
 
     if (fc_ledger_is_suspended(ledger, &record->hash)) {
         bool is_private;

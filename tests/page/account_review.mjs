@@ -223,6 +223,23 @@ test("the card of a list of issuers shows what changes", async () => {
   first.run("applications", "drop", JSON.parse(first.run("review", "--json")).items[0].id);
 });
 
+test("a proposal that another has overtaken is offered on top of it, for new signatures", async () => {
+  const issuers = () => JSON.parse(first.run("rules", "issuer", "list", "--json")).issuers.map((it) => it.name);
+  const keys = [first, second].flatMap((it) => ["--key", it.governorKey]);
+  first.run("rules", "issuer", "add", "Operator 2", "--name", "Slow Office", "--scheme", "hds", "--out", path.join(first.home, "to-sign.fcr"));
+  await sign(alice, await pendingItem(alice, "Slow Office added"), "other governors");
+  await pendingItem(bruno, "Slow Office hinzugefügt");
+  first.run("rules", "issuer", "add", "Operator 3", "--name", "Quick Office", "--scheme", "hds", ...keys,
+    "--passphrase-file", f.passphraseFile, "--out", path.join(f.scratch, "quick.fcr"), "--submit");
+
+  const item = await pendingItem(alice, "Slow Office added", "Another proposal came into force first", "0 of 2");
+  assert.doesNotMatch(await item.innerText(), /removed/);
+  await f.axe(alice, "review-overtaken");
+  await sign(alice, item, "other governors");
+  await sign(bruno, await pendingItem(bruno, "Slow Office hinzugefügt", "Signiert von: Governor 1"), "vollständig");
+  await f.eventually(() => ["Quick Office", "Slow Office"].every((name) => issuers().includes(name)));
+});
+
 /** Proposes a decision from a public page, as the first governor. */
 async function propose(address, link, reason, look = () => {}) {
   await alice.goto(first.url + address);

@@ -13,19 +13,18 @@
 #include <inttypes.h>
 #include <limits.h>
 
-#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/governance/member_rules.h"
+#include "node/cmd/governance/open_proposals.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/governance/ruleset_draft.h"
 #include "node/cmd/governance/ruleset_list.h"
+#include "node/cmd/governance/section_rule.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/restricted/group_check_cache.h"
 #include "node/control/restricted/restricted_rule.h"
 #include "node/governance/governance.h"
 #include "node/governance/signing.h"
-#include "node/governance/takedowns.h"
-#include "store/core/ledger/numbers.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/section.h"
 #include "store/util/append.h"
@@ -265,96 +264,6 @@ static struct fc_ruling find_ruling(const struct fc_ledger *ledger, const char *
     return fc_ledger_ruling(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name_hash);
 }
 
-/* Stores one piece of a section on the node, and publishes it as an entry that is keyed by its
- * hash. */
-static enum fc_err publish_piece(struct fc_publisher *publisher, struct fc_span piece)
-{
-    char key[FC_CARRIER_KEY_BYTES];
-    struct fc_hash hash = fc_piece_hash(piece);
-    struct fc_op op = {.kind = FC_OP_PUT,
-                       .key = fc_carrier_key(&hash, key),
-                       .media_type = fc_span_str(FC_CARRIER_MEDIA_TYPE),
-                       .size = piece.len,
-                       .status = FC_STATUS_ACTIVE};
-    op.key_hash = fc_key_hash(op.key);
-    struct fc_content content = {.key_hash = op.key_hash, .bytes = piece};
-
-    struct fc_buf arguments = {0};
-    uint32_t changed;
-    fc_pack_array(&arguments, 1);
-    fc_pack_bin(&arguments, piece);
-    enum fc_err err = fc_client_call(publisher->client, FC_VERB_KEEP_PIECE, &arguments, NULL);
-    if (err != FC_OK)
-        return err;
-    return fc_publisher_send(publisher, &op, 1, &content, 1, &changed);
-}
-
-/* Publishes the data in the operator's feed, where the other governors' nodes find it. */
-static enum fc_exit publish_section(struct fc_cli *cli, struct fc_client *client,
-                                    struct fc_span manifest, struct fc_span data)
-{
-    static const struct fc_publisher_options operator_key = {0};
-    struct fc_publisher publisher;
-    if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK)
-        return cli->status;
-    publisher.audience.is_public = true;
-    enum fc_err err = publish_piece(&publisher, manifest);
-    for (uint32_t i = 0; err == FC_OK && (size_t)i * FC_SECTION_PIECE_BYTES < data.len; i++)
-        err = publish_piece(&publisher, fc_piece_at(data, i));
-    const enum fc_exit status =
-        err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "cannot publish the section");
-    fc_publisher_close(&publisher);
-    return status;
-}
-
-/* Returns the serial with which a new rule supersedes the earlier ones for its section. */
-static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *ledger,
-                            const struct input *input)
-{
-    const struct fc_hash name = fc_key_hash(fc_span_str(input->name));
-    const uint64_t serial =
-        fc_ledger_next_serial(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
-    if (input->action != PRIVATE)
-        return serial;
-    /* A node remembers the last privacy rule in its home, and keeps obeying "private on" even if
-     * its ledger has lost that rule. The new rule must supersede the remembered one too. For
-     * example, if the ledger suggests serial 3 but this node remembers 5, the result is 6. The
-     * remembered serial is ignored if following it would skip more than FC_SKIPPED_NUMBERS_MAX
-     * numbers. */
-    const uint64_t last = fc_privacy_rule_of_home(&cli->home, ledger).last.serial;
-    return last >= serial && last - serial < FC_SKIPPED_NUMBERS_MAX ? last + 1 : serial;
-}
-
-/* Appends the unsigned record of the rule. Rules reuse the format of a takedown record, with these
- * meanings:
- *
- * - `participant` is the federation's id;
- * - `key` is the hash of the section's name;
- * - `commitment` is the manifest's hash;
- * - `reason` is the encoded struct fc_rule. */
-static enum fc_exit build_rule_record(struct fc_cli *cli, const struct input *input,
-                                      const struct fc_ledger *ledger, struct fc_span manifest,
-                                      struct fc_buf *record)
-{
-    struct fc_rule rule = {.kind = FC_RULE_SECTION,
-                           .serial = next_serial(cli, ledger, input),
-                           .section = fc_span_str(input->name),
-                           .reason = fc_span_str(input->reason ? input->reason : "")};
-    struct fc_buf reason = {0};
-    enum fc_err err = fc_rule_write(&rule, &reason);
-    struct fc_takedown takedown = {.participant = fc_ledger_charter_version(ledger, 1)->record.hash,
-                                   .key = fc_key_hash(rule.section),
-                                   .commitment = fc_piece_hash(manifest),
-                                   .reason = fc_buf_span(&reason)};
-    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "--reason");
-    if (status == FC_EXIT_OK)
-        err = fc_takedowns_write(ledger, &takedown, record);
-    if (status == FC_EXIT_OK && err != FC_OK)
-        status = fc_cli_fail(cli, err, "cannot create the rule");
-    fc_buf_finish(&reason);
-    return status;
-}
-
 /* Appends the signed rule for `data` to `out`, and publishes the data. Signing comes first, so that
  * an unusable key leaves no entries behind. */
 static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *client,
@@ -362,26 +271,36 @@ static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *clien
                                      const struct fc_signing *signing, struct fc_span data,
                                      struct fc_buf *out)
 {
-    struct fc_buf manifest = {0}, unsigned_record = {0};
+    const struct fc_section_proposal proposal = {
+        .name = input->name,
+        .reason = fc_span_str(input->reason ? input->reason : ""),
+        .data = data};
+    struct fc_buf unsigned_record = {0};
     struct fc_record record;
-    enum fc_err err = fc_manifest_write(data, &manifest);
-    enum fc_exit status;
-    if (err == FC_OK)
-        status = build_rule_record(cli, input, ledger, fc_buf_span(&manifest), &unsigned_record);
-    else
-        status = fc_cli_fail(cli, err, "cannot publish the section");
+    enum fc_exit status = fc_section_rule_write(cli, ledger, &proposal, &unsigned_record);
     if (status == FC_EXIT_OK) {
-        err = fc_record_parse(fc_buf_span(&unsigned_record), &record);
+        const enum fc_err err = fc_record_parse(fc_buf_span(&unsigned_record), &record);
         if (err == FC_OK)
             status = fc_signing_add(cli, signing, &record, out);
         else
             status = fc_cli_fail(cli, err, "cannot create the rule");
     }
     if (status == FC_EXIT_OK)
-        status = publish_section(cli, client, fc_buf_span(&manifest), data);
-    fc_buf_finish(&manifest);
+        status = fc_section_rule_publish_data(cli, client, data);
     fc_buf_finish(&unsigned_record);
     return status;
+}
+
+/* The proposal that --amend names is part of the new one, and so needs no warning. */
+static void warn_of_open_proposals(struct fc_cli *cli, const struct input *input,
+                                   const struct fc_ledger *ledger, struct fc_span rule)
+{
+    struct fc_hash amended;
+    if (input->edit.amend &&
+        fc_amended_section(cli, input->edit.amend, input->name, &amended) == FC_EXIT_OK)
+        fc_open_proposals_warn(cli, ledger, rule, &amended);
+    else
+        fc_open_proposals_warn(cli, ledger, rule, NULL);
 }
 
 /* Publishes `data` as the section's new content, and writes the rule for governors to sign. Closes
@@ -402,8 +321,10 @@ static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const 
 
     const bool published = status == FC_EXIT_OK;
     common.open_keys = &signing; /* so that the keys are not opened a second time */
-    if (published)
+    if (published) {
+        warn_of_open_proposals(cli, input, ledger, fc_buf_span(&record));
         status = fc_governance_issue_all(cli, &common, ledger, fc_buf_span(&record), "rule.fcr");
+    }
     if (published && input->makes_private)
         fc_privacy_warn_of_nodes(cli, ledger);
     fc_signing_close(&signing);

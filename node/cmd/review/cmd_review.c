@@ -13,6 +13,7 @@
 
 #include "node/cmd/review/internal.h"
 #include "node/cmd/review/review_output.h"
+#include "node/cmd/review/review_overtaken.h"
 #include "node/cmd/review/review_readmissions.h"
 #include "node/control/cli/mistyped_option.h"
 #include "node/control/cli/passphrase.h"
@@ -51,7 +52,7 @@ static const struct fc_option options[] = {
      FC_TEXTS(common.keys, common.key_count)},
     {"yes", 'y', NULL,
      "Sign everything pending without prompting, not only FILE; skips readmissions, possible "
-     "duplicates, declined items and extreme numbers",
+     "duplicates, declined items, overtaken proposals and extreme numbers",
      FC_FLAG(yes)},
     {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
      FC_TEXTS(only, only_count)},
@@ -65,8 +66,8 @@ static const struct fc_option options[] = {
     {"drop", 0, "ID", "Discard this item on this node only, and sign nothing (may be repeated)",
      FC_TEXTS(drop, drop_count)},
     {"dismiss", 0, "ID",
-     "Stop offering the lapsed decision with this id prefix, or with \"unverified\" all that no "
-     "current governor signed (may be repeated)",
+     "Stop offering the lapsed decision or overtaken proposal with this id prefix, or with "
+     "\"unverified\" all that no current governor signed (may be repeated)",
      FC_TEXTS(dismiss, dismiss_count)},
     {"records", 0, "FILE",
      "Validate against the records in FILE (charters first) instead of this node's",
@@ -150,7 +151,7 @@ static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_
 
 /* Chooses every item, except those already signed with these keys and those that need an explicit
  * choice: lapsed decisions that no current governor signed (`unverified`), declined items,
- * readmissions, possible duplicates, and records with extreme numbers. */
+ * readmissions, possible duplicates, overtaken proposals, and records with extreme numbers. */
 static void choose_all(const struct fc_cli *cli, const struct fc_ledger *ledger,
                        struct fc_review *review)
 {
@@ -159,6 +160,7 @@ static void choose_all(const struct fc_cli *cli, const struct fc_ledger *ledger,
     fc_review_skip_declined(cli, review);
     fc_review_skip_readmissions(cli, review);
     fc_review_skip_duplicates(cli, review);
+    fc_review_skip_overtaken(cli, review);
     fc_review_skip_far_ahead(cli, ledger, review);
 }
 
@@ -516,6 +518,8 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     /* Offer again the decisions that lost their force when the charter was replaced. */
     if (status == FC_EXIT_OK)
         status = fc_review_add_lapsed(cli, ledger, !input->common.records, &review);
+    if (status == FC_EXIT_OK)
+        status = fc_review_redraft_overtaken(cli, ledger, !input->common.records, &review);
     fc_review_assign_ids(&review);
     if (status == FC_EXIT_OK)
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
@@ -547,6 +551,8 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
         status = fc_review_decline(cli, own_keys, ledger, input->decline, &review);
     if (status == FC_EXIT_OK && skip_unloadable(cli, &review))
         refused = true;
+    if (status == FC_EXIT_OK)
+        fc_review_skip_competing(cli, &review);
 
     /* Sign, and pass on the results. */
     for (size_t i = 0; i < review.count; i++) {
@@ -557,6 +563,8 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
         refused = warn_if_retired(cli, own_keys, ledger);
     if (status == FC_EXIT_OK && any_chosen)
         status = sign_chosen(cli, own_keys, &guard, &review, &refused);
+    if (status == FC_EXIT_OK && any_chosen)
+        status = fc_review_publish_redrafts(cli, &review);
     if (status == FC_EXIT_OK &&
         (any_chosen || any_complete || must_forward || input->send_count > 0))
         status = save_and_submit(cli, input, path, ledger, &review);

@@ -190,6 +190,17 @@ enum fc_exit fc_review_add_lapsed(struct fc_cli *cli, const struct fc_ledger *le
     return fc_cli_fail(cli, err, "cannot list the lapsed decisions");
 }
 
+/* The only certificate that is offered again with g = 1 although its participant is a member. */
+static bool is_first_certificate_of_member(const struct fc_review_item *item,
+                                           const struct fc_ledger *ledger)
+{
+    struct fc_certificate certificate;
+    struct fc_participant member;
+    return item->parsed.type == FC_RECORD_CERTIFICATE &&
+           fc_certificate_parse(&item->parsed, &certificate) == FC_OK && certificate.g == 1 &&
+           fc_ledger_participant(ledger, &certificate.participant, &member) == FC_OK;
+}
+
 void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_ledger *ledger)
 {
     struct fc_record old;
@@ -210,6 +221,9 @@ void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_l
         fputs(fc_proof_governs(current, &governor->key) ? "" : " (retired)", stdout);
     }
     puts(signers ? "" : "no governor");
+    if (is_first_certificate_of_member(item, ledger))
+        puts("    This is the member's first certificate. It changes no key, but nodes that pinned "
+             "early need it");
     if (item->unverified)
         puts(
             "    UNVERIFIED: no current governor signed it, so it may be backdated. Check that it "
@@ -220,7 +234,7 @@ void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_l
  * for all lapsed decisions that no current governor signed. */
 static bool matches_id(const struct fc_review_item *item, const char *id)
 {
-    return item->lapsed.len > 0 &&
+    return (item->lapsed.len > 0 || item->overtaken.len > 0) &&
            (strcmp(id, "unverified") == 0 ? item->unverified : fc_review_has_id(item, id));
 }
 

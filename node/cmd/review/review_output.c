@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/cmd/review/internal.h"
+#include "node/cmd/review/review_overtaken.h"
 #include "node/control/render/record_text.h"
 #include "node/governance/entry_preview.h"
 #include "node/governance/review/review_queue.h"
@@ -79,6 +80,7 @@ void fc_review_print(const struct fc_cli *cli, const struct fc_review *review,
             puts("    READMISSION: it lifts a revocation; sign it only by its number or with "
                  "--only");
         fc_review_lapsed_print(item, ledger);
+        fc_review_overtaken_print(item);
         fc_review_duplicates_print(item);
         fc_review_declines_print(cli, ledger, item);
         show_signers(item, ledger);
@@ -163,6 +165,7 @@ static void put_item(const struct fc_cli *cli, struct fc_json *json, const struc
     fc_json_bool(json, "complete", fc_tally_complete(&item->tally));
     fc_json_bool(json, "unverified", item->unverified);
     fc_json_bool(json, "readmission", item->readmits);
+    fc_json_bool(json, "overtaken", item->overtaken.len > 0);
     if (item->part_count > 0)
         fc_json_uint(json, "parts", item->part_count);
     fc_review_duplicates_json(json, item);

@@ -39,8 +39,12 @@ enum fc_exit fc_outcome_save(struct fc_cli *cli, const char *path, bool also_com
         const struct fc_review_item *item = &review->items[i];
         if (!belongs_in_file(item, also_complete))
             continue;
+        /* The redraft of an overtaken proposal takes its place only once it is signed. */
+        const struct fc_buf *record = &item->record;
+        if (item->overtaken.len > 0 && !item->chosen)
+            record = &item->overtaken;
         fc_buf_append(&bytes, item->carry_list.data, item->carry_list.len);
-        fc_buf_append(&bytes, item->record.data, item->record.len);
+        fc_buf_append(&bytes, record->data, record->len);
         ++*kept;
     }
     enum fc_err err = fc_buf_check(&bytes);

@@ -23,6 +23,7 @@ static void item_finish(struct fc_review_item *item)
     fc_buf_finish(&item->conflicts);
     fc_buf_finish(&item->record);
     fc_buf_finish(&item->lapsed);
+    fc_buf_finish(&item->overtaken);
 }
 
 void fc_review_remove(struct fc_review *review, size_t index)
@@ -44,8 +45,12 @@ void fc_review_finish(struct fc_review *review)
 void fc_review_assign_ids(struct fc_review *review)
 {
     struct fc_review_item *items = review->items;
-    for (size_t i = 0; i < review->count; i++)
+    for (size_t i = 0; i < review->count; i++) {
         items[i].stable_id = fc_work_stable_id(&items[i].parsed);
+        /* Until its redraft is signed, the node's queue knows an overtaken proposal by this id. */
+        if (items[i].overtaken.len > 0)
+            items[i].stable_id = items[i].id;
+    }
     /* Items whose stable ids collide fall back to their own `id`. */
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_hash shared = items[i].stable_id;
@@ -201,7 +206,10 @@ static bool check_undecided(const struct fc_cli *cli, const struct fc_ledger *le
 {
     if (fc_ledger_find(ledger, &record->hash))
         return false;
-    bool outranked = fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED;
+    const enum fc_decision_effect effect = fc_ledger_effect(ledger, record);
+    if (effect == FC_DECISION_OVERTAKEN)
+        return true; /* it is redrafted once all items have been collected */
+    const bool outranked = effect == FC_DECISION_OUTRANKED;
     if (review->reading_named_files) {
         if (fc_no_effect_pending(cli, ledger, record))
             review->named_has_no_effect = true;

@@ -64,6 +64,10 @@ struct fc_review_item {
     struct fc_buf lapsed;
     bool unverified; /* no current governor signed `lapsed` */
 
+    /* If `record` is the redraft of a proposal that another has overtaken, that proposal. Otherwise
+     * empty. */
+    struct fc_buf overtaken;
+
     /* A large dataset is split into several entries, its "parts", each of which needs its own
      * takedown. Only the dataset's takedown is shown. In a part's item, this is the `id` of the
      * dataset's item; otherwise it is zero. */

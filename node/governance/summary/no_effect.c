@@ -27,6 +27,13 @@ bool fc_no_effect_pending(const struct fc_cli *cli, const struct fc_ledger *ledg
     if (effect == FC_DECISION_REPEATS)
         fc_cli_note(cli, "%s is not needed: another record in force does the same",
                     fc_record_line(record, line));
+    if (effect == FC_DECISION_OVERTAKEN) {
+        fc_cli_warn(cli,
+                    "%s was overtaken by another proposal; fedcat review offers the same change on "
+                    "top of the rules in force",
+                    fc_record_line(record, line));
+        return true;
+    }
     /* SETTLED and OUTRANKED both mean that a later decision overrides the record. */
     if (effect != FC_DECISION_SETTLED && effect != FC_DECISION_OUTRANKED)
         return false;

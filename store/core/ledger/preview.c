@@ -94,7 +94,8 @@ static bool enforces_lifted_block(const struct fc_ledger *ledger, const struct p
 /* Returns the effect of a proposed takedown, whose record has the hash `hash`. It has none in three
  * cases:
  * 1. It is a rule, and the rule in force for its key has a higher serial. The result is REPEATS if
- * both are blocks or both are lifts, and otherwise SETTLED.
+ * both are blocks or both are lifts, and otherwise SETTLED. A rule for a section is OVERTAKEN, also
+ * by one with the same serial.
  * 2. Its reason ends in "[under block N]", and that block has been lifted: SETTLED.
  * 3. Another takedown in force has the same key, document and reason: REPEATS. */
 static enum fc_decision_effect takedown_effect(const struct fc_ledger *ledger,
@@ -110,9 +111,12 @@ static enum fc_decision_effect takedown_effect(const struct fc_ledger *ledger,
      * avoids a needless search for blocks. */
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &party->id, &proposed->key);
     if (fc_rule_read(proposed->reason, &rule)) {
+        if (rule.kind == FC_RULE_SECTION && ruling.rule.kind == FC_RULE_SECTION &&
+            ruling.rule.serial >= rule.serial && !fc_hash_eq(&ruling.held->record.hash, hash))
+            return FC_DECISION_OVERTAKEN;
         const bool superseded =
             rule.kind != FC_RULE_UNKNOWN && ruling.held && ruling.rule.serial > rule.serial;
-        if (superseded && rule.kind == ruling.rule.kind && rule.kind != FC_RULE_SECTION)
+        if (superseded && rule.kind == ruling.rule.kind)
             return FC_DECISION_REPEATS;
         if (superseded)
             return FC_DECISION_SETTLED;

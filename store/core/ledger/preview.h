@@ -11,6 +11,9 @@ enum fc_decision_effect {
     FC_DECISION_REPEATS,   /* no effect: a record in force already does the same */
     FC_DECISION_SETTLED,   /* no effect: governors have decided otherwise since */
     FC_DECISION_OUTRANKED, /* no effect: a renewal overtook this revocation, perhaps by accident */
+    /* A rule for a section, drafted before the one in force came into force. It has no effect, or
+     * undoes that one. */
+    FC_DECISION_OVERTAKEN,
 };
 
 /* Returns the effect that the record would have. Its signatures and charter are ignored. */

@@ -313,6 +313,7 @@ function warnings(item) {
     /* A decision that lapsed when the charter changed must be signed again. It is `unverified` if no current
      * governor signed the original. */
     item.what === "lapsed" && warning("review.lapsed"),
+    item.overtaken && warning("review.overtaken"),
     item.unverified && warning("review.unverified", "bad"),
     preview?.private && warning("review.private_nodes"),
     preview?.other_version && warning("review.other_version"),

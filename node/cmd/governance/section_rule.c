@@ -1,0 +1,130 @@
+#include "node/cmd/governance/section_rule.h"
+
+#include <string.h>
+
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/cmd/governance/privacy_report.h"
+#include "node/governance/takedowns.h"
+#include "store/core/ledger/numbers.h"
+#include "store/core/ledger/rules.h"
+#include "store/core/rules/section.h"
+#include "store/util/pack.h"
+
+/* -- the rule ---------------------------------------------------------------------------------- */
+
+/* Returns the serial with which a new rule supersedes the earlier ones for its section. */
+static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                            const char *name)
+{
+    const struct fc_hash key = fc_key_hash(fc_span_str(name));
+    const uint64_t serial =
+        fc_ledger_next_serial(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &key);
+    if (strcmp(name, FC_PRIVACY_SECTION) != 0)
+        return serial;
+    /* A node remembers the last privacy rule in its home, and keeps obeying "private on" even if
+     * its ledger has lost that rule. The new rule must supersede the remembered one too. For
+     * example, if the ledger suggests serial 3 but this node remembers 5, the result is 6. The
+     * remembered serial is ignored if following it would skip more than FC_SKIPPED_NUMBERS_MAX
+     * numbers. */
+    const uint64_t last = fc_privacy_rule_of_home(&cli->home, ledger).last.serial;
+    if (last >= serial && last - serial < FC_SKIPPED_NUMBERS_MAX)
+        return last + 1;
+    return serial;
+}
+
+/* Rules reuse the format of a takedown record, with these meanings:
+ *
+ * - `participant` is the federation's id, which is the hash of charter 1;
+ * - `key` is the hash of the section's name;
+ * - `commitment` is the manifest's hash;
+ * - `reason` is the encoded struct fc_rule. */
+enum fc_exit fc_section_rule_write(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                   const struct fc_section_proposal *proposal, struct fc_buf *out)
+{
+    const struct fc_rule rule = {.kind = FC_RULE_SECTION,
+                                 .serial = next_serial(cli, ledger, proposal->name),
+                                 .section = fc_span_str(proposal->name),
+                                 .reason = proposal->reason};
+    struct fc_buf reason = {0};
+    struct fc_buf manifest = {0};
+    const char *step = "--reason";
+    enum fc_err err = fc_rule_write(&rule, &reason);
+    if (err == FC_OK) {
+        step = "cannot create the rule";
+        err = fc_manifest_write(proposal->data, &manifest);
+    }
+    if (err == FC_OK) {
+        const struct fc_takedown takedown = {.participant =
+                                                 fc_ledger_charter_version(ledger, 1)->record.hash,
+                                             .key = fc_key_hash(rule.section),
+                                             .commitment = fc_piece_hash(fc_buf_span(&manifest)),
+                                             .reason = fc_buf_span(&reason)};
+        err = fc_takedowns_write(ledger, &takedown, out);
+    }
+    fc_buf_finish(&reason);
+    fc_buf_finish(&manifest);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    return fc_cli_fail(cli, err, "%s", step);
+}
+
+/* -- the data ---------------------------------------------------------------------------------- */
+
+/* Stores one piece on the node. With a publisher, also publishes it as an entry that is keyed by
+ * its hash. */
+static enum fc_err store_piece(struct fc_client *client, struct fc_publisher *publisher,
+                               struct fc_span piece)
+{
+    struct fc_buf arguments = {0};
+    fc_pack_array(&arguments, 1);
+    fc_pack_bin(&arguments, piece);
+    const enum fc_err err = fc_client_call(client, FC_VERB_KEEP_PIECE, &arguments, NULL);
+    if (err != FC_OK || !publisher)
+        return err;
+
+    char key[FC_CARRIER_KEY_BYTES];
+    const struct fc_hash hash = fc_piece_hash(piece);
+    struct fc_op op = {.kind = FC_OP_PUT,
+                       .key = fc_carrier_key(&hash, key),
+                       .media_type = fc_span_str(FC_CARRIER_MEDIA_TYPE),
+                       .size = piece.len,
+                       .status = FC_STATUS_ACTIVE};
+    op.key_hash = fc_key_hash(op.key);
+    const struct fc_content content = {.key_hash = op.key_hash, .bytes = piece};
+    uint32_t changed = 0;
+    return fc_publisher_send(publisher, &op, 1, &content, 1, &changed);
+}
+
+static enum fc_err store_data(struct fc_client *client, struct fc_publisher *publisher,
+                              struct fc_span data)
+{
+    struct fc_buf manifest = {0};
+    enum fc_err err = fc_manifest_write(data, &manifest);
+    if (err == FC_OK)
+        err = store_piece(client, publisher, fc_buf_span(&manifest));
+    for (uint32_t i = 0; err == FC_OK && (size_t)i * FC_SECTION_PIECE_BYTES < data.len; i++)
+        err = store_piece(client, publisher, fc_piece_at(data, i));
+    fc_buf_finish(&manifest);
+    return err;
+}
+
+enum fc_err fc_section_rule_keep_data(struct fc_client *client, struct fc_span data)
+{
+    return store_data(client, NULL, data);
+}
+
+enum fc_exit fc_section_rule_publish_data(struct fc_cli *cli, struct fc_client *client,
+                                          struct fc_span data)
+{
+    static const struct fc_publisher_options operator_key = {0};
+    struct fc_publisher publisher;
+    if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK)
+        return cli->status;
+    publisher.audience.is_public = true;
+    enum fc_exit status = FC_EXIT_OK;
+    const enum fc_err err = store_data(client, &publisher, data);
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err, "cannot publish the section");
+    fc_publisher_close(&publisher);
+    return status;
+}
