@@ -4,6 +4,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/client_offers.h"
 #include "node/control/cli/output_files.h"
+#include "node/control/cli/rules_client.h"
 #include "node/control/cli/signature.h"
 #include "node/control/cli/verdict_text.h"
 #include "node/control/render/description.h"
@@ -212,8 +213,10 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
                           const struct input *input)
 {
     struct fc_buf content = {0};
-    enum fc_err err = fc_client_content(client, &found->entry.participant,
-                                        &found->entry.entry.key_hash, &content);
+    enum fc_err err = fc_client_mark_lifted(client, &found->entry);
+    if (err == FC_OK)
+        err = fc_client_content(client, &found->entry.participant, &found->entry.entry.key_hash,
+                                &content);
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_OK && (input->about || input->urls || (cli->json && !input->out))) {
         fc_client_await_offers(client, FC_AWAIT_READ_US);

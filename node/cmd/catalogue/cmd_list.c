@@ -3,6 +3,7 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/client_offers.h"
+#include "node/control/cli/rules_client.h"
 #include "node/control/cli/signature.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
@@ -95,17 +96,21 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
     return FC_OK;
 }
 
-static enum fc_err show_entry(void *ctx, const struct fc_message_entry *entry)
+static enum fc_err show_entry(void *ctx, const struct fc_message_entry *listed)
 {
     struct listing *listing = ctx;
+    struct fc_message_entry marked = *listed;
+    const struct fc_message_entry *entry = &marked;
     struct fc_buf content = {0};
     struct fc_offer_extras extras = {0};
     if (!wanted(listing->input, entry))
         return FC_OK;
+    enum fc_err err = fc_client_mark_lifted(listing->client, &marked);
+    if (err != FC_OK)
+        return err;
     if (!listing->input->detailed || fc_restricted_is(entry->entry.key))
         return print_entry(listing, entry, NULL);
-    enum fc_err err =
-        fc_client_content(listing->client, &entry->participant, &entry->entry.key_hash, &content);
+    err = fc_client_content(listing->client, &entry->participant, &entry->entry.key_hash, &content);
     if (err == FC_OK)
         err = fc_client_extras(listing->client, &entry->participant, &entry->entry.key_hash, &extras);
     const struct fc_files files = {.key = entry->entry.key,

@@ -281,6 +281,7 @@ static void print_warnings(const struct shown *shown)
         [FC_WARNING_CREDENTIAL_REVOKED] = "credential revoked",
         [FC_WARNING_IMPOSED_KEYS] = "keys set by the governors",
         [FC_WARNING_IMPOSED_KEYS_EARLIER] = "keys once set by the governors",
+        [FC_WARNING_LIFTED] = "block lifted",
     };
     for (unsigned i = 0; i < FC_WARNINGS; i++) {
         bool by_document = i == FC_WARNING_DEPRECATED && shown->hit.status != FC_STATUS_DEPRECATED;
@@ -427,10 +428,11 @@ static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct
     fputs(status ? status : "?", stdout);
     fputs(hit->view > 0 ? ", restricted" : "", stdout);
     fputs(hit->contested ? ", contested" : "", stdout);
-    fputs(hit->content == FC_CONTENT_REFUSED   ? ", taken down"
-          : hit->content == FC_CONTENT_MISSING ? ", not received yet"
-                                               : "",
-          stdout);
+    const bool is_lifted = shown->check.warnings & (1U << FC_WARNING_LIFTED);
+    if (hit->content == FC_CONTENT_REFUSED && !is_lifted)
+        fputs(", taken down", stdout);
+    if (hit->content == FC_CONTENT_MISSING)
+        fputs(", not received yet", stdout);
     print_warnings(shown);
     search_print_verdict(hit->verdict);
     print_part(hit->kind);

@@ -112,6 +112,8 @@ static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *recor
         err = fc_client_decision_details(walk->client, &record->hash, &details);
     if (err != FC_OK)
         return err;
+    if (held)
+        fc_decision_apply_lift(walk->ledger, held, details.key, &decision);
     if (walk->json) {
         fc_json_object(walk->json, NULL);
         fc_record_json_members(walk->json, record, walk->ledger);

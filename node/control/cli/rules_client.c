@@ -55,6 +55,26 @@ enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *par
     return err;
 }
 
+enum fc_err fc_client_mark_lifted(struct fc_client *client, struct fc_message_entry *entry)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    entry->lifted = false;
+    if (entry->entry.state != FC_CONTENT_REFUSED)
+        return FC_OK;
+    fc_pack_array(&arguments, 2);
+    fc_message_put_hash(&arguments, &entry->participant);
+    fc_message_put_hash(&arguments, &entry->entry.key_hash);
+    const enum fc_err err = fc_client_call(client, FC_VERB_LIFTED, &arguments, &in);
+    if (is_unknown_verb(err))
+        return FC_OK;
+    if (err != FC_OK)
+        return err;
+    fc_unpack_array(&in, 1, 1);
+    entry->lifted = fc_unpack_uint(&in, 1) == 1;
+    return fc_unpack_end(&in);
+}
+
 enum fc_err fc_client_decision_details(struct fc_client *client, const struct fc_hash *record,
                                        struct fc_decision_details *out)
 {

@@ -44,6 +44,10 @@ FC_MUST_USE enum fc_err fc_client_covered(
     enum fc_covered which, enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
     void *ctx);
 
+/* Sets `entry->lifted`, which stays false if the node is of an earlier release. */
+FC_MUST_USE enum fc_err fc_client_mark_lifted(struct fc_client *client,
+                                              struct fc_message_entry *entry);
+
 /* Fetches what the node knows about a governance record. `out->key` is valid until the next call.
  * The details are all zero if the node lacks the record or is of an earlier release. */
 FC_MUST_USE enum fc_err fc_client_decision_details(struct fc_client *client,

@@ -19,6 +19,7 @@
 
 #include "store/core/ledger/preview.h"
 #include "store/core/proof/proof.h"
+#include "store/core/replica/lifted_block.h"
 #include "store/derived/offers/issuers/issuers.h"
 #include "store/derived/rules/ruleset_encoding.h"
 #include "store/util/sorted.h"
@@ -517,4 +518,13 @@ enum fc_err fc_decision_classify(struct fc_classifier *classifier, const struct 
     if (!fc_record_is_governed(held->record.type))
         return FC_E_ARG;
     return classify_governed(classifier, held, out);
+}
+
+void fc_decision_apply_lift(const struct fc_ledger *ledger, const struct fc_held *held,
+                            struct fc_span key, struct fc_decision *decision)
+{
+    if (decision->kind == FC_DECISION_KIND_TAKEDOWN &&
+        decision->status == FC_DECISION_STATUS_IN_FORCE &&
+        fc_lifted_block_includes(ledger, &held->takedown, key))
+        decision->status = FC_DECISION_STATUS_SUPERSEDED;
 }

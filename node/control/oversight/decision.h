@@ -110,4 +110,9 @@ void fc_classifier_finish(struct fc_classifier *classifier);
 FC_MUST_USE enum fc_err fc_decision_classify(struct fc_classifier *classifier,
                                              const struct fc_held *held, struct fc_decision *out);
 
+/* Marks a takedown as superseded if it came with a block that has been lifted. This is a step of
+ * its own because it needs the entry's `key` (decision_details.h), which the ledger lacks. */
+void fc_decision_apply_lift(const struct fc_ledger *ledger, const struct fc_held *held,
+                            struct fc_span key, struct fc_decision *decision);
+
 #endif

@@ -61,7 +61,9 @@ char *fc_show_entry_state(const struct fc_message_entry *entry, char out[FC_SHOW
     if (entry->hidden) {
         add_word(out, "hidden");
     }
-    if (entry->entry.state != FC_CONTENT_PRESENT) {
+    if (entry->lifted) {
+        add_word(out, "block lifted");
+    } else if (entry->entry.state != FC_CONTENT_PRESENT) {
         const char *state = fc_content_state_name(entry->entry.state);
         add_word(out, state ? state : "?");
     }
@@ -76,6 +78,9 @@ void fc_show_entry_json(struct fc_json *json, const struct fc_message_entry *ent
     fc_json_text(json, "version", fc_version_text(entry->entry.version, version));
     fc_json_text(json, "status", fc_status_name(entry->entry.status));
     fc_json_text(json, "content", fc_content_state_name(entry->entry.state));
+    if (entry->lifted) {
+        fc_json_bool(json, "lifted", true);
+    }
     fc_json_bool(json, "hidden", entry->hidden);
     fc_json_span(json, "media_type", entry->entry.media_type);
     fc_json_uint(json, "size", entry->entry.size);

@@ -1,4 +1,4 @@
-/* Handlers for BLOCKS and COVERED: blocked keys, and the entries that a takedown covers.
+/* Handlers for BLOCKS, LIFTED and COVERED: blocked keys, and the entries that a takedown covers.
  *
  * A block is a governors' rule that takes down every version of an entry and of its parts, until
  * another rule lifts it. Rules are stored as takedown records, and a ruling is the rule in force
@@ -48,8 +48,8 @@ static enum fc_err list_block(void *ctx, const struct fc_ruling *ruling)
     enum fc_err err = fc_replica_entry(listing->replica, &takedown->participant, &takedown->key,
                                        &entry_buf, &entry);
     bool has_entry = err == FC_OK, blocked = ruling->rule.kind == FC_RULE_BLOCK;
-    bool listed = blocked || (ruling->rule.kind == FC_RULE_LIFT && has_entry &&
-                              entry.state != FC_CONTENT_PRESENT);
+    bool listed =
+        fc_withheld_block_of(listing->replica, &takedown->participant, &takedown->key) != 0;
     if (err == FC_E_MISSING)
         err = FC_OK;
     if (blocked && has_entry)
@@ -115,6 +115,19 @@ enum fc_err fc_blocked_entries(struct fc_replica *replica, const struct fc_home 
     const enum fc_err err = home ? list_blocks(&listing, NULL, home) : FC_OK;
     *count = err == FC_OK ? listing.blocked_entries : 0;
     return err;
+}
+
+/* Handles LIFTED, whose arguments are [participant, key hash]. */
+enum fc_err fc_service_lifted(struct fc_call *call)
+{
+    const struct fc_hash participant = fc_message_get_hash(&call->in);
+    const struct fc_hash key_hash = fc_message_get_hash(&call->in);
+    const enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK)
+        return err;
+    fc_pack_array(&call->body, 1);
+    fc_pack_uint(&call->body, fc_withheld_is_lifted(call->replica, &participant, &key_hash));
+    return FC_OK;
 }
 
 struct covered_listing {

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/control/rpc/withheld.h"
 #include "store/core/local/imposed_keys.h"
 #include "store/search/read/query_result.h"
 
@@ -37,12 +38,16 @@ uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_partici
 }
 
 uint32_t fc_warnings_of_entry(struct fc_replica *replica, const struct fc_hash *participant,
-                              enum fc_status status, enum fc_content_state content, bool hidden)
+                              const struct fc_hash *key_hash, enum fc_status status,
+                              enum fc_content_state content, bool hidden)
 {
     struct fc_participant member;
     uint32_t warnings = bit_named(fc_status_name(status)) | bit_if(hidden, FC_WARNING_HIDDEN) |
-                        bit_if(!hidden && content == FC_CONTENT_MISSING, FC_WARNING_MISSING) |
-                        bit_if(!hidden && content == FC_CONTENT_REFUSED, FC_WARNING_REFUSED);
+                        bit_if(!hidden && content == FC_CONTENT_MISSING, FC_WARNING_MISSING);
+    if (!hidden && content == FC_CONTENT_REFUSED) {
+        const bool lifted = fc_withheld_is_lifted(replica, participant, key_hash);
+        warnings |= bit_if(lifted, FC_WARNING_LIFTED) | bit_if(!lifted, FC_WARNING_REFUSED);
+    }
     if (fc_ledger_participant(fc_replica_ledger(replica), participant, &member) == FC_OK) {
         const bool frozen =
             member.recovery_frozen ||
@@ -70,7 +75,8 @@ uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t
 uint32_t fc_warnings_of_hit(struct fc_replica *replica, const struct fc_query_hit *hit,
                             uint64_t now_ms)
 {
-    return fc_warnings_of_entry(replica, &hit->participant, hit->status, hit->content, false) |
+    return fc_warnings_of_entry(replica, &hit->participant, &hit->key_hash, hit->status,
+                                hit->content, false) |
            fc_warnings_of_document(fc_card_first(hit->card, FC_CARD_LIFECYCLE),
                                    fc_card_first(hit->card, FC_CARD_VALID_FROM),
                                    fc_card_first(hit->card, FC_CARD_VALID_UNTIL), now_ms);

@@ -33,7 +33,8 @@
     X(CREDENTIAL_REVOKED, "credential_revoked", true, "signature.revoked")                         \
     X(IMPOSED_KEYS, "imposed_keys", true, "flag.imposed_keys")                                     \
     X(IMPOSED_KEYS_EARLIER, "imposed_keys_earlier", false, "flag.imposed_keys_earlier")            \
-    X(UNAVAILABLE, "unavailable", false, NULL)
+    X(UNAVAILABLE, "unavailable", false, NULL)                                                     \
+    X(LIFTED, "lifted", false, "withheld.lifted_text")
 
 enum fc_warning {
 #define FC_WARNING_ID(id, ...) FC_WARNING_##id,
@@ -41,7 +42,7 @@ enum fc_warning {
 #undef FC_WARNING_ID
 };
 
-enum { FC_WARNINGS = FC_WARNING_UNAVAILABLE + 1 };
+enum { FC_WARNINGS = FC_WARNING_LIFTED + 1 };
 
 struct fc_warning_definition {
     const char *name;
@@ -58,7 +59,8 @@ uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_partici
 
 /* Warnings from the feed and the ledger, including those of fc_warnings_of_keys. */
 uint32_t fc_warnings_of_entry(struct fc_replica *replica, const struct fc_hash *participant,
-                              enum fc_status status, enum fc_content_state content, bool hidden);
+                              const struct fc_hash *key_hash, enum fc_status status,
+                              enum fc_content_state content, bool hidden);
 
 /* Warnings from the document's own lifecycle and period of validity. Each string may be NULL. */
 uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,

@@ -42,6 +42,7 @@ struct fc_message_entry {
     struct fc_entry entry; /* without its salt */
     bool hidden;           /* by a freeze */
     bool opened;           /* a restricted offer from a private view; sent as [ENTRY] */
+    bool lifted;           /* see fc_withheld_is_lifted; not sent, but asked for with LIFTED */
 };
 void fc_message_put_entry(struct fc_buf *out, const struct fc_message_entry *in);
 void fc_message_get_entry(struct fc_unpack *in, struct fc_message_entry *out);

@@ -108,6 +108,7 @@ enum {
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
                                                    nil] -> [[ENTRY...], more] */                   \
+    X(LIFTED, lifted, 100, false)               /* [participant, H(key)] -> [is lifted] */         \
     X(STRAYS, strays, 65, false)                /* [participant, cursor or nil, max] ->            \
                                                    [[[ENTRY...], more], cursor] */                 \
     X(STRAY_COUNT, stray_count, 66, false)      /* [participant] -> [count, or nil while the index \

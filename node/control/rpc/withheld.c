@@ -2,8 +2,8 @@
 
 #include <stdio.h>
 
-#include "store/core/ledger/preview.h"
 #include "store/core/ledger/rules.h"
+#include "store/core/replica/lifted_block.h"
 
 void fc_withheld_read(struct fc_replica *replica, const struct fc_hash *participant,
                       const struct fc_entry *entry, struct fc_withheld *out)
@@ -20,6 +20,27 @@ void fc_withheld_read(struct fc_replica *replica, const struct fc_hash *particip
         out->record = (struct fc_hash){{0}};
     }
     fc_buf_finish(&reason);
+    if (err != FC_E_MISSING)
+        return;
+    const struct fc_held *lift =
+        fc_lifted_block_lift(fc_replica_ledger(replica), participant, entry->key, &entry->key_hash);
+    if (lift) {
+        out->lifted = true;
+        out->record = lift->record.hash;
+    }
+}
+
+bool fc_withheld_is_lifted(struct fc_replica *replica, const struct fc_hash *participant,
+                           const struct fc_hash *key_hash)
+{
+    struct fc_withheld withheld = {.lifted = false};
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    if (fc_replica_entry(replica, participant, key_hash, &hold, &entry) == FC_OK &&
+        entry.state == FC_CONTENT_REFUSED)
+        fc_withheld_read(replica, participant, &entry, &withheld);
+    fc_buf_finish(&hold);
+    return withheld.lifted;
 }
 
 enum fc_rule_kind fc_withheld_block_of(struct fc_replica *replica,
@@ -34,13 +55,11 @@ enum fc_rule_kind fc_withheld_block_of(struct fc_replica *replica,
         return rule.kind == FC_RULE_BLOCK ? FC_RULE_BLOCK : 0;
     const enum fc_err err = fc_replica_entry(replica, participant, key_hash, &hold, &entry);
     fc_buf_finish(&hold);
-    if (err != FC_OK || entry.state != FC_CONTENT_REFUSED)
-        return err == FC_OK && entry.state == FC_CONTENT_MISSING ? FC_RULE_LIFT : 0;
-    /* A lift does not end a takedown that is independent of the block. */
-    const struct fc_held *by = fc_ledger_takedown(ledger, participant, key_hash, &entry.commitment);
-    const struct fc_span why = by ? by->takedown.reason : fc_span_str("");
-    return fc_rule_read(why, &rule) || fc_span_contains(why, FC_UNDER_BLOCK_START) ? FC_RULE_LIFT
-                                                                                   : 0;
+    if (err == FC_OK && entry.state == FC_CONTENT_MISSING)
+        return FC_RULE_LIFT;
+    if (fc_withheld_is_lifted(replica, participant, key_hash))
+        return FC_RULE_LIFT;
+    return 0;
 }
 
 char *fc_withheld_text(struct fc_replica *replica, const struct fc_hash *participant,
@@ -49,7 +68,7 @@ char *fc_withheld_text(struct fc_replica *replica, const struct fc_hash *partici
 {
     struct fc_withheld withheld;
     fc_withheld_read(replica, participant, entry, &withheld);
-    if (fc_withheld_block_of(replica, participant, &entry->key_hash) == FC_RULE_LIFT) {
+    if (withheld.lifted) {
         snprintf(out, FC_WITHHELD_BYTES,
                  "The governors have lifted their block, but the document was not kept: its "
                  "provider must publish it again.");

@@ -162,9 +162,9 @@ static void put_warnings(struct entry_page *self, bool hidden)
                                              .with_issuers = true};
     const struct fc_entry *entry = &self->entry;
     struct fc_credential credential;
-    uint32_t warnings =
-        fc_warnings_of_entry(replica, &self->participant, entry->status, entry->state, hidden) |
-        fc_warnings_of_description(&self->document.about, setup.now_ms);
+    uint32_t warnings = fc_warnings_of_entry(replica, &self->participant, &entry->key_hash,
+                                             entry->status, entry->state, hidden) |
+                        fc_warnings_of_description(&self->document.about, setup.now_ms);
     if (self->content.len > 0 &&
         fc_signature_check_held(replica, fc_buf_span(&self->content), &setup, &credential) == FC_OK)
         warnings |= fc_warnings_of_credential(&credential);

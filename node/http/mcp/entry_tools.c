@@ -128,7 +128,11 @@ static const struct fc_mcp_field entry_fields[] = {
     {"status", FC_MCP_ID, .description = "active, deprecated, ended or revoked."},
     {"signed", FC_MCP_ID, .description = "When the participant signed this version."},
     {"content", FC_MCP_ID,
-     .description = "present; missing: not on this node yet; refused: taken down."},
+     .description =
+         "present; missing: not on this node yet; refused: taken down, unless `lifted`."},
+    {"lifted", FC_MCP_FLAG,
+     .description = "The governors have lifted their block, so nothing stands against the entry. "
+                    "It has no document until its provider publishes it again."},
     {"withheld", FC_MCP_OBJECT, .description = "Who took the content down, and why."},
     {"hidden", FC_MCP_FLAG, .description = "Not shown, because the governors froze the feed."},
     {"restricted", FC_MCP_FLAG, .description = "Not public: visible because of the user's token."},

@@ -122,8 +122,10 @@ static enum fc_err decision_json(struct page *page, const struct fc_arrival *arr
     enum fc_err err = fc_decision_classify(&page->classifier, held, &decision);
     if (err == FC_OK)
         err = fc_decision_details_read(page->replica, held, &hold, &details);
-    if (err == FC_OK)
+    if (err == FC_OK) {
+        fc_decision_apply_lift(page->classifier.ledger, held, details.key, &decision);
         fc_decision_json(page->json, &decision, &details);
+    }
     page->signatures_checked += decision.signatures_checked;
     fc_buf_finish(&hold);
     return err;

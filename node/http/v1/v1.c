@@ -100,7 +100,8 @@ static void meta_json(struct fc_json *json, struct fc_replica *replica,
         fc_signature_json(json, &credential);
     else
         fc_json_null(json, "signature");
-    fc_warnings_json(json, fc_warnings_of_entry(replica, &message->participant, message->entry.status, message->entry.state, message->hidden) |
+    fc_warnings_json(json, fc_warnings_of_entry(replica, &message->participant, &message->entry.key_hash,
+                                                message->entry.status, message->entry.state, message->hidden) |
                            fc_warnings_of_description(&document.about, about->now_ms) |
                            (checked ? fc_warnings_of_credential(&credential) : 0));
     fc_document_finish(&document);
@@ -164,7 +165,7 @@ static void negotiation_json(struct fc_json *json, struct fc_interop *interop,
     fc_buf_finish(&text);
 }
 
-/* Who took the content down, and why; null where that is no longer known here. */
+/* Who took the content down, and why; null after a lift, or where that is no longer known here. */
 static void withheld_json(struct fc_json *json, struct fc_replica *replica,
                           const struct fc_hash *participant, const struct fc_entry *entry)
 {
@@ -233,6 +234,8 @@ void fc_api_entry_members(struct fc_json *json, const char *root,
         .participant = *participant,
         .entry = *entry,
         .hidden = fc_replica_hidden(replica, participant, entry->version),
+        .lifted = entry->state == FC_CONTENT_REFUSED &&
+                  fc_withheld_is_lifted(replica, participant, &entry->key_hash),
     };
     bool linked =
         from != replica && fc_readable_encrypted(readable, from, participant, &entry->key_hash,

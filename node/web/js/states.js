@@ -6,7 +6,7 @@ const tones = {
   active: "good", ok: "good", deprecated: "warn", ended: "warn", revoked: "bad", contested: "bad", frozen: "warn",
   hidden: "warn", expired: "warn", silent: "warn", unsettled: "warn", missing: "warn", refused: "bad", "not yet valid": "warn", suspended: "bad",
   retired: "warn", withdrawn: "warn", obsolete: "warn", discontinued: "warn", not_yet_valid: "warn", invalid_signature: "bad", credential_revoked: "bad",
-  imposed_keys: "bad", imposed_keys_earlier: "warn", unavailable: "warn",
+  imposed_keys: "bad", imposed_keys_earlier: "warn", unavailable: "warn", lifted: "warn",
 };
 
 /* "frozen, contested" as badges; what all is well with says nothing unless `all`. */
@@ -91,16 +91,17 @@ export function standingNotice(participant) {
 
 /**
  * Why an entry has no document, if someone decided so. "taken_down" covers one version; "blocked" covers later ones too.
- * @param {{ key_hash: string, content: string, withheld?: { by: string } | null }} entry
+ * @param {{ key_hash: string, content: string, lifted?: boolean, withheld?: { by: string } | null }} entry
  * @param {{ blocks?: Record<string, string> }} [participant]
  * @returns {string | undefined} one of those, or "lifted"
  */
-export function decisionOn({ key_hash: keyHash, content, withheld }, participant) {
+export function decisionOn({ key_hash: keyHash, content, lifted, withheld }, participant) {
+  if (lifted) return "lifted";
   if (withheld?.by === "node") return "blocked";
   return participant?.blocks?.[keyHash] ?? (content === "refused" ? "taken_down" : undefined);
 }
 
-export const decisionBadge = (decision) => h("span", { class: `badge ${decision === "lifted" ? "warn" : "bad"}` }, t(decision === "lifted" ? "withheld.lifted" : "withheld.title"));
+export const decisionBadge = (decision) => h("span", { class: `badge ${decision === "lifted" ? "warn" : "bad"}` }, t(decision === "lifted" ? "state.lifted" : "withheld.title"));
 
 export const busy = (key = "busy") => h("p", { class: "busy" }, t(key));
 

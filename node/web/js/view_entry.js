@@ -25,14 +25,14 @@ import { verdictBadge, verdictSection } from "./verdict_view.js";
 /* Only an entry without warnings is called active. A lifted block has a notice of its own. */
 function statusBadges({ warnings, description }, decision) {
   if (warnings.length === 0 && !decision) return stateBadges(["active"], { all: true });
-  return warnings.filter((it) => !(decision === "lifted" && ["refused", "missing"].includes(it))).map((it) =>
+  return warnings.filter((it) => !(decision === "lifted" && ["lifted", "missing"].includes(it))).map((it) =>
     it === "expired" && description?.valid_until ? h("span", { class: "badge warn" }, t("signature.expired", { date: day(description.valid_until) })) : stateBadges([it]));
 }
 
 function flags(meta, participant) {
   const list = [];
   if (isDecrypted(meta) || meta.restricted_kind === "offer") list.push(notice("info", h("p", {}, t("restricted.notice", { name: participant.name }))));
-  if (decisionOn(meta, participant) === "lifted") list.push(notice("info", h("strong", {}, t("withheld.lifted")), h("p", {}, t("withheld.lifted_text"))));
+  if (decisionOn(meta, participant) === "lifted") list.push(notice("info", h("strong", {}, t("state.lifted")), h("p", {}, t("withheld.lifted_text"))));
   else if (meta.content === "refused") list.push(notice("warn", h("strong", {}, t("withheld.title")), h("p", {}, t("withheld.text")), meta.withheld && h("p", {}, whyWithheld(meta.withheld))));
   if (meta.status !== "active") list.push(notice(meta.status === "revoked" ? "bad" : "warn", h("p", {}, t(`flag.${meta.status}`, { name: participant.name }))));
   if (![undefined, "unavailable", "unknown"].includes(meta.description?.lifecycle)) list.push(notice("warn", h("p", {}, t("flag.lifecycle"))));

@@ -32,7 +32,7 @@ function entries(path, { blocks }, signal) {
     try {
       const page = await get(`${path}/entries`, { signal, query: [["limit", "50"], ["about", "1"], ...(after ? [["after", after]] : [])] });
       const before = list.children.length;
-      list.append(...page.entries.map((it) => h("li", {}, named(it), " ", blocks?.[it.key_hash] === "lifted" ? decisionBadge("lifted") : stateBadges([it.status, it.hidden ? "hidden" : it.content]), it.conforms === "no" && verdictBadge(it.conforms))));
+      list.append(...page.entries.map((it) => h("li", {}, named(it), " ", it.lifted || blocks?.[it.key_hash] === "lifted" ? decisionBadge("lifted") : stateBadges([it.status, it.hidden ? "hidden" : it.content]), it.conforms === "no" && verdictBadge(it.conforms))));
       if (after) list.children[before]?.querySelector("a").focus();
       if (list.children.length === 0) replace(foot, h("p", { class: "muted" }, t("participant.no_entries")));
       else replace(foot, page.next && h("button", { class: "button", type: "button", on: { click: () => add(page.next) } }, t("participant.more")));

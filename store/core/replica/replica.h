@@ -232,7 +232,8 @@ FC_MUST_USE enum fc_err fc_replica_content(struct fc_replica *replica,
 /* Whether there are takedowns at all, of governors or of this node. */
 bool fc_replica_withholds(const struct fc_replica *replica);
 /* Why a content is withheld: appends the reason given. `*record` gets the takedown's hash; zero: it
- * is this node's own. FC_E_MISSING: nothing withholds it. */
+ * is this node's own. FC_E_MISSING: nothing withholds it, or only what is left of a lifted block
+ * (lifted_block.h). */
 FC_MUST_USE enum fc_err fc_replica_takedown_reason(struct fc_replica *replica,
                                                    const struct fc_hash *participant,
                                                    const struct fc_entry *entry,

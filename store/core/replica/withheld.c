@@ -3,6 +3,7 @@
 
 #include "store/core/ledger/rules.h"
 #include "store/core/record/part.h"
+#include "store/core/replica/lifted_block.h"
 #include "store/core/replica/priv.h"
 
 struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
@@ -25,6 +26,33 @@ static const struct fc_held *governed_by(const struct fc_replica *replica,
     return block ? block
                  : fc_ledger_takedown(replica->ledger, participant, &entry->key_hash,
                                       &entry->commitment);
+}
+
+/* Like governed_by, but without the takedowns of a lifted block. The governors may also have taken
+ * the same version down by itself, which a lift does not end. */
+static const struct fc_held *current_cause(const struct fc_replica *replica,
+                                           const struct fc_hash *participant,
+                                           const struct fc_entry *entry)
+{
+    const struct fc_ledger *ledger = replica->ledger;
+    const struct fc_held *first = governed_by(replica, participant, entry);
+    if (!first || !fc_lifted_block_includes(ledger, &first->takedown, entry->key))
+        return first;
+    const size_t count = fc_ledger_record_count(ledger);
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        const struct fc_takedown *other = &held->takedown;
+        if (held->record.type != FC_RECORD_TAKEDOWN ||
+            !fc_hash_eq(&other->commitment, &entry->commitment) ||
+            !fc_hash_eq(&other->key, &entry->key_hash) ||
+            !fc_hash_eq(&other->participant, participant))
+            continue;
+        if (fc_ledger_in_force(ledger, &held->record.hash) &&
+            !fc_ledger_is_suspended(ledger, &held->record.hash) &&
+            !fc_lifted_block_includes(ledger, other, entry->key))
+            return held;
+    }
+    return NULL;
 }
 
 /* This node's takedown of the entry or, for a part, of its main entry. FC_E_MISSING. */
@@ -67,7 +95,7 @@ enum fc_err fc_replica_takedown_reason(struct fc_replica *replica,
                                        const struct fc_entry *entry, struct fc_buf *reason,
                                        struct fc_hash *record)
 {
-    const struct fc_held *held = governed_by(replica, participant, entry);
+    const struct fc_held *held = current_cause(replica, participant, entry);
     if (held) {
         struct fc_rule rule;
         fc_rule_read(held->takedown.reason, &rule);
