@@ -3,6 +3,7 @@
 #include "node/cmd/governance/member_rules.h"
 
 #include "node/governance/governance.h"
+#include "node/governance/summary/issuers_text.h"
 #include "store/util/append.h"
 
 static enum fc_exit exit_status_of(const struct fc_member_section *section)
@@ -33,6 +34,21 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_member_sectio
     return fc_cli_print_json(cli, json);
 }
 
+/* A mirror stays in the list when its member is removed or frozen, but attests nothing. */
+static void warn_if_revoked(const struct fc_mirror *mirror, const struct fc_ledger *ledger)
+{
+    struct fc_participant member;
+    if (fc_ledger_participant(ledger, &mirror->issuer.participant, &member) != FC_OK ||
+        !member.revocation)
+        return;
+    const struct fc_span name = member.certificate->certificate.name;
+    struct fc_buf sentence = {0};
+    fc_buf_format(&sentence, "\"%.*s\" is revoked, so its copy does not count", (int)name.len,
+                  (const char *)name.data);
+    fc_issuer_print_warning(stdout, fc_buf_span(&sentence));
+    fc_buf_finish(&sentence);
+}
+
 static enum fc_exit print_list(struct fc_cli *cli, const struct fc_member_section *section,
                                const struct fc_ledger *ledger)
 {
@@ -52,8 +68,11 @@ static enum fc_exit print_list(struct fc_cli *cli, const struct fc_member_sectio
         (void)puts(section->kind == FC_SECTION_MIRRORS
                        ? "there are no mirrors; propose one with fedcat rules mirror add"
                        : "no identities are recorded; propose some with fedcat rules identity set");
-    for (uint32_t i = 0; i < section->count; i++)
+    for (uint32_t i = 0; i < section->count; i++) {
         fc_member_section_print_item(section, i, ledger, "", stdout);
+        if (section->kind == FC_SECTION_MIRRORS)
+            warn_if_revoked(&section->mirrors.items[i], ledger);
+    }
     return status;
 }
 
