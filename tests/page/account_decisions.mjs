@@ -49,6 +49,11 @@ test("a block, its lift and a change of the rules are not called takedowns", asy
   assert.match(first.run("log"), /received 2\S+ {2}lift of the block on an entry of Operator 3 .*signed by Governor.*entry: https:\S+ {2}reason: overturned\n/);
 });
 
+test("a change of the issuers names them, as text", async () => {
+  decide("rules", "issuer", "add", "did:key:z6MktwupdmLXVVqTzCw4i46r4uGyosGXRnR3XjN4Zq7oMMsw", "--name", "<b>Audit</b> Office", "--scheme", "hds");
+  await card("Change of the trusted issuers").getByText("Added: <b>Audit</b> Office", { exact: true }).waitFor();
+});
+
 test("the takedown of a restricted offer shows only its label", async () => {
   const secret = "https://node3.example/secret-plan";
   third.run("group", "new", "partners");

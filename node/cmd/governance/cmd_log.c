@@ -6,6 +6,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/oversight/decision_text.h"
+#include "node/control/oversight/issuer_changes.h"
 #include "node/governance/governance.h"
 #include "store/util/date.h"
 
@@ -95,6 +96,35 @@ static void print_line(const struct fc_ledger *ledger, const struct fc_record *r
     putchar('\n');
 }
 
+/* `decision` is NULL for a record that is no decision. */
+static void print_record(struct walk *walk, uint64_t index, const struct fc_record *record,
+                         const struct fc_decision *decision,
+                         const struct fc_decision_details *details)
+{
+    if (walk->json) {
+        fc_json_object(walk->json, NULL);
+        fc_record_json_members(walk->json, record, walk->ledger);
+        if (decision)
+            fc_decision_json(walk->json, decision, details);
+        fc_json_end(walk->json);
+        return;
+    }
+    print_date(index, record, details->received);
+    if (decision)
+        fc_decision_print(decision, details, stdout);
+    else if (!walk->input->full)
+        print_line(walk->ledger, record);
+    if (walk->input->full) {
+        fputs(decision ? "  record        " : "", stdout);
+        fc_record_print(record, walk->ledger, stdout);
+    }
+}
+
+static enum fc_err fetch_section(void *client, const struct fc_hash *manifest, struct fc_buf *out)
+{
+    return fc_client_section(client, manifest, out);
+}
+
 static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *record)
 {
     struct walk *walk = ctx;
@@ -105,33 +135,29 @@ static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *recor
         return FC_OK;
     const struct fc_held *held =
         fc_record_is_decision(record->type) ? fc_ledger_find(walk->ledger, &record->hash) : NULL;
-    struct fc_decision decision;
     struct fc_decision_details details = {0};
-    enum fc_err err = held ? fc_decision_classify(&walk->classifier, held, &decision) : FC_OK;
-    if (held && err == FC_OK)
-        err = fc_client_decision_details(walk->client, &record->hash, &details);
-    if (err != FC_OK)
-        return err;
-    if (held)
-        fc_decision_apply_lift(walk->ledger, held, details.key, &decision);
-    if (walk->json) {
-        fc_json_object(walk->json, NULL);
-        fc_record_json_members(walk->json, record, walk->ledger);
-        if (held)
-            fc_decision_json(walk->json, &decision, &details);
-        fc_json_end(walk->json);
+    if (!held) {
+        print_record(walk, index, record, NULL, &details);
         return FC_OK;
     }
-    print_date(index, record, details.received);
-    if (held)
-        fc_decision_print(&decision, &details, stdout);
-    else if (!input->full)
-        print_line(walk->ledger, record);
-    if (input->full) {
-        fputs(held ? "  record        " : "", stdout);
-        fc_record_print(record, walk->ledger, stdout);
+
+    struct fc_decision decision;
+    struct fc_issuer_changes issuers = {0};
+    enum fc_err err = fc_decision_classify(&walk->classifier, held, &decision);
+    const bool sets_issuers = err == FC_OK && decision.kind == FC_DECISION_KIND_ISSUERS;
+    /* The lists come first, because the next request would overwrite the details. */
+    if (sets_issuers)
+        err = fc_issuer_changes_read(walk->ledger, held, fetch_section, walk->client, &issuers);
+    if (err == FC_OK)
+        err = fc_client_decision_details(walk->client, &record->hash, &details);
+    if (err == FC_OK) {
+        if (sets_issuers)
+            details.issuers = &issuers;
+        fc_decision_apply_lift(walk->ledger, held, details.key, &decision);
+        print_record(walk, index, record, &decision, &details);
     }
-    return FC_OK;
+    fc_issuer_changes_finish(&issuers);
+    return err;
 }
 
 static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, void *input)

@@ -6,6 +6,8 @@
 #include "store/core/ledger/imposed.h"
 #include "store/derived/changelog/received.h"
 
+struct fc_issuer_changes;
+
 struct fc_decision_details {
     struct fc_received received; /* when this node received the record */
     /* The public key string of the entry that a takedown names; for a restricted offer, that is its
@@ -14,6 +16,8 @@ struct fc_decision_details {
     /* For a certificate, which key it gives its participant that the participant did not choose;
      * zero if none. It is also set if the certificate once did so on this node. */
     enum fc_imposed imposed;
+    /* For a change of the trusted issuers, the caller sets this with fc_issuer_changes_read. */
+    const struct fc_issuer_changes *issuers;
 };
 
 /* Reads the details of `held`, a record in the ledger. `replica` must be the node's public replica,

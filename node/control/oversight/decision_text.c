@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "node/control/oversight/issuer_changes.h"
 #include "node/control/render/show.h"
 #include "node/os/terminal.h"
 
@@ -14,6 +15,9 @@ struct wording {
 static const struct wording kinds[] = {FC_DECISION_KIND_TABLE(WORDING)};
 static const struct wording statuses[] = {FC_DECISION_STATUS_TABLE(WORDING)};
 static const struct wording changes[] = {FC_DECISION_CHANGE_TABLE(WORDING)};
+
+static const char *const issuer_change_names[] = {
+    [FC_ISSUER_ADDED] = "added", [FC_ISSUER_REMOVED] = "removed", [FC_ISSUER_CHANGED] = "changed"};
 
 static void print_labelled(const char *label, struct fc_span text, FILE *out)
 {
@@ -37,6 +41,20 @@ static void print_subject(const struct fc_decision *decision, FILE *out)
     }
 }
 
+static void print_issuers(const struct fc_issuer_changes *issuers, FILE *out)
+{
+    if (!issuers->is_known)
+        (void)fputs("  (this node cannot read this list or the one before it)", out);
+    for (uint32_t i = 0; i < issuers->count; i++) {
+        const struct fc_issuer_change *change = &issuers->items[i];
+        if (i == 0 || change->kind != issuers->items[i - 1].kind)
+            (void)fprintf(out, "  %s:", issuer_change_names[change->kind]);
+        else
+            (void)fputc(',', out);
+        print_labelled(" ", fc_span_str(change->issuer->name), out);
+    }
+}
+
 void fc_decision_print(const struct fc_decision *decision,
                        const struct fc_decision_details *details, FILE *out)
 {
@@ -57,6 +75,8 @@ void fc_decision_print(const struct fc_decision *decision,
         prefix = ", ";
     }
 
+    if (details->issuers)
+        print_issuers(details->issuers, out);
     print_labelled("  previous name: ", decision->previous_name, out);
     print_labelled("  entry: ", details->key, out);
     print_labelled("  reason: ", decision->reason, out);
@@ -84,6 +104,24 @@ static void put_changes(struct fc_json *json, const struct fc_decision *decision
         fc_json_end(json);
 }
 
+static void put_issuers(struct fc_json *json, const struct fc_issuer_changes *issuers)
+{
+    if (!issuers->is_known) {
+        fc_json_null(json, "issuers");
+        return;
+    }
+    fc_json_array(json, "issuers");
+    for (uint32_t i = 0; i < issuers->count; i++) {
+        const struct fc_issuer_change *change = &issuers->items[i];
+        fc_json_object(json, NULL);
+        fc_json_text(json, "change", issuer_change_names[change->kind]);
+        fc_json_text(json, "name", change->issuer->name);
+        fc_json_text(json, "id", change->issuer->id);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
 void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
                       const struct fc_decision_details *details)
 {
@@ -96,6 +134,8 @@ void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
     put_unless_empty(json, "name", decision->name);
     put_unless_empty(json, "previous_name", decision->previous_name);
     put_changes(json, decision);
+    if (details->issuers)
+        put_issuers(json, details->issuers);
     if (decision->charter_version > 0)
         fc_json_uint(json, "charter_version", decision->charter_version);
     if (!fc_hash_is_zero(&decision->participant)) {

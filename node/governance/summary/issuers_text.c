@@ -6,38 +6,6 @@
 #include "node/os/terminal.h"
 #include "store/util/append.h"
 
-static bool has_scheme(const struct fc_issuer *issuer, const char *code)
-{
-    for (uint32_t i = 0; i < issuer->scheme_count; i++)
-        if (strcmp(issuer->schemes[i], code) == 0)
-            return true;
-    return false;
-}
-
-static bool has_key(const struct fc_issuer *issuer, const char *fingerprint)
-{
-    for (uint32_t i = 0; i < issuer->key_count; i++)
-        if (strcmp(issuer->keys[i].fingerprint, fingerprint) == 0)
-            return true;
-    return false;
-}
-
-static bool includes(const struct fc_issuer *superset, const struct fc_issuer *subset)
-{
-    for (uint32_t i = 0; i < subset->scheme_count; i++)
-        if (!has_scheme(superset, subset->schemes[i]))
-            return false;
-    for (uint32_t i = 0; i < subset->key_count; i++)
-        if (!has_key(superset, subset->keys[i].fingerprint))
-            return false;
-    return true;
-}
-
-bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b)
-{
-    return strcmp(a->name, b->name) == 0 && includes(a, b) && includes(b, a);
-}
-
 static void print_escaped(FILE *out, const char *text)
 {
     fc_terminal_put(out, fc_span_str(text), INT_MAX, false);
@@ -50,10 +18,10 @@ static void print_schemes(const struct fc_issuer *issuer, const struct fc_issuer
     for (uint32_t i = 0; i < issuer->scheme_count; i++) {
         fputs(i > 0 ? ", " : "", out);
         print_escaped(out, issuer->schemes[i]);
-        fputs(has_scheme(before, issuer->schemes[i]) ? "" : " (new)", out);
+        fputs(fc_issuer_has_scheme(before, issuer->schemes[i]) ? "" : " (new)", out);
     }
     for (uint32_t i = 0; i < before->scheme_count; i++) {
-        if (has_scheme(issuer, before->schemes[i]))
+        if (fc_issuer_has_scheme(issuer, before->schemes[i]))
             continue;
         fputs(", ", out);
         print_escaped(out, before->schemes[i]);
@@ -67,10 +35,10 @@ static void print_keys(const struct fc_issuer *issuer, const struct fc_issuer *b
 {
     for (uint32_t i = 0; i < issuer->key_count; i++) {
         const char *key = issuer->keys[i].fingerprint;
-        fprintf(out, "%skey %s%s\n", indent, key, has_key(before, key) ? "" : " (new)");
+        fprintf(out, "%skey %s%s\n", indent, key, fc_issuer_has_key(before, key) ? "" : " (new)");
     }
     for (uint32_t i = 0; i < before->key_count; i++)
-        if (!has_key(issuer, before->keys[i].fingerprint))
+        if (!fc_issuer_has_key(issuer, before->keys[i].fingerprint))
             fprintf(out, "%skey %s (removed)\n", indent, before->keys[i].fingerprint);
 }
 

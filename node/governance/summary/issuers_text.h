@@ -15,9 +15,6 @@ void fc_issuer_print(const struct fc_issuer *issuer, const struct fc_issuer *bef
 /* Writes its members into an open object. */
 void fc_issuer_json(const struct fc_issuer *issuer, struct fc_json *json);
 
-/* Whether name, schemes and keys are the same, in any order. */
-bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b);
-
 /* Receives one warning, which is not escaped. */
 typedef void fc_issuer_warn(void *ctx, struct fc_span sentence);
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/control/oversight/decision_text.h"
+#include "node/control/oversight/issuer_changes.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/http/server/privacy.h"
@@ -13,6 +14,7 @@
 #include "node/http/v1/v1.h"
 #include "node/state/conditions/board.h"
 #include "store/core/replica/news.h"
+#include "store/core/rules/pieces.h"
 #include "store/util/json/base64.h"
 
 enum {
@@ -23,6 +25,7 @@ enum {
 };
 enum { SIGNED_BYTES_MAX = 1 << 20 }; /* of a page, but for its last change */
 enum { PAGE_SIGNATURES_MAX = 2000 }; /* verified for its decisions, likewise */
+enum { PAGE_ISSUERS_MAX = 4000 };    /* compared for its decisions, likewise */
 
 /* One reader of the log. */
 struct following {
@@ -43,7 +46,7 @@ struct page {
     uint64_t left;
     size_t signed_bytes;
     struct fc_classifier classifier;
-    uint32_t signatures_checked;
+    uint32_t signatures_checked, issuers_compared;
     struct fc_arrival_mark at;
     bool as_signed, more;
 };
@@ -111,22 +114,35 @@ static void head_json(struct page *page, const struct fc_arrival *arrival, struc
     fc_buf_finish(&bytes);
 }
 
+static enum fc_err fetch_section(void *replica, const struct fc_hash *manifest, struct fc_buf *out)
+{
+    return fc_rules_section_data(replica, manifest, out);
+}
+
 static enum fc_err decision_json(struct page *page, const struct fc_arrival *arrival)
 {
     const struct fc_held *held = fc_ledger_find(page->classifier.ledger, &arrival->hash);
     struct fc_decision decision;
     struct fc_decision_details details;
+    struct fc_issuer_changes issuers = {0};
     struct fc_buf hold = {0};
     if (!held)
         return FC_OK;
     enum fc_err err = fc_decision_classify(&page->classifier, held, &decision);
     if (err == FC_OK)
         err = fc_decision_details_read(page->replica, held, &hold, &details);
+    if (err == FC_OK && decision.kind == FC_DECISION_KIND_ISSUERS) {
+        err = fc_issuer_changes_read(page->classifier.ledger, held, fetch_section, page->replica,
+                                     &issuers);
+        details.issuers = &issuers;
+    }
     if (err == FC_OK) {
         fc_decision_apply_lift(page->classifier.ledger, held, details.key, &decision);
         fc_decision_json(page->json, &decision, &details);
     }
     page->signatures_checked += decision.signatures_checked;
+    page->issuers_compared += issuers.before.count + issuers.after.count;
+    fc_issuer_changes_finish(&issuers);
     fc_buf_finish(&hold);
     return err;
 }
@@ -157,7 +173,8 @@ static enum fc_err add_signed(void *ctx, const struct fc_arrival *arrival, struc
     struct page *page = ctx;
     char cursor[FC_ARRIVAL_CURSOR_BYTES];
     if (page->left == 0 || page->signed_bytes >= SIGNED_BYTES_MAX ||
-        page->signatures_checked >= PAGE_SIGNATURES_MAX) {
+        page->signatures_checked >= PAGE_SIGNATURES_MAX ||
+        page->issuers_compared >= PAGE_ISSUERS_MAX) {
         page->more = true;
         return FC_E_AGAIN;
     }

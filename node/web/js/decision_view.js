@@ -57,6 +57,17 @@ function entry({ participant, key, key_hash: keyHash }) {
 }
 
 /**
+ * Names the issuers that a new list adds, removes and changes.
+ * @param {Decision} decision
+ */
+function issuerChanges({ issuers }) {
+  return ["added", "removed", "changed"].map((change) => {
+    const names = (issuers ?? []).filter((it) => it.change === change).map((it) => it.name);
+    return names.length > 0 && h("p", {}, t(`decision.issuers_${change}`, { list: list(names) }));
+  });
+}
+
+/**
  * @param {Decision} decision
  * @param {boolean} [isLive]
  * @returns {unknown[]} children for h()
@@ -75,6 +86,7 @@ export function decisionView(decision, isLive = false) {
     ),
     about && h("p", {}, about),
     decision.key_hash && h("p", { class: "small" }, entry(decision)),
+    ...issuerChanges(decision),
     mark?.notice,
     decision.changes &&
       h("p", { class: "small" },

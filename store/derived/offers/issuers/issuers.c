@@ -26,6 +26,38 @@ static bool lists_scheme(const struct fc_issuer *issuer, const char *code)
     return false;
 }
 
+bool fc_issuer_has_scheme(const struct fc_issuer *issuer, const char *code)
+{
+    for (uint32_t i = 0; i < issuer->scheme_count; i++)
+        if (strcmp(issuer->schemes[i], code) == 0)
+            return true;
+    return false;
+}
+
+bool fc_issuer_has_key(const struct fc_issuer *issuer, const char *fingerprint)
+{
+    for (uint32_t i = 0; i < issuer->key_count; i++)
+        if (strcmp(issuer->keys[i].fingerprint, fingerprint) == 0)
+            return true;
+    return false;
+}
+
+static bool includes(const struct fc_issuer *superset, const struct fc_issuer *subset)
+{
+    for (uint32_t i = 0; i < subset->scheme_count; i++)
+        if (!fc_issuer_has_scheme(superset, subset->schemes[i]))
+            return false;
+    for (uint32_t i = 0; i < subset->key_count; i++)
+        if (!fc_issuer_has_key(superset, subset->keys[i].fingerprint))
+            return false;
+    return true;
+}
+
+bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b)
+{
+    return strcmp(a->name, b->name) == 0 && includes(a, b) && includes(b, a);
+}
+
 bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *scheme)
 {
     const struct fc_scheme_matches matches = fc_scheme_matches(scheme);

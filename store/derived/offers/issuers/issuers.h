@@ -61,6 +61,13 @@ FC_MUST_USE enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct f
 /* Returns the issuer with this id, or NULL. `id` may be NULL. */
 const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const char *id);
 
+/* Whether the issuer lists exactly this code, or the key with this fingerprint. */
+bool fc_issuer_has_scheme(const struct fc_issuer *issuer, const char *code);
+bool fc_issuer_has_key(const struct fc_issuer *issuer, const char *fingerprint);
+
+/* Whether name, schemes and keys are the same, in any order. */
+bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b);
+
 /* Returns whether the issuer may attest the scheme. Permission for a scheme includes its editions
  * and levels. */
 bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *scheme);
