@@ -139,6 +139,12 @@ async function others() {
   ok(await page.locator("tbody tr").count() === 3, "nodes are not told as text");
   const { digest } = await api("/v1/status");
   ok((await page.locator("main").textContent()).includes(digest.slice(0, 12)), "no digest");
+  const control = /2 clés quelconques sur 3 décident\s; 2 peuvent remplacer les gouverneurs/;
+  ok(control.test(await page.locator("section[aria-labelledby=charter]").textContent()), "not told who controls the federation");
+  const plain = await reader({ locale: "fr", javaScriptEnabled: false });
+  await plain.page.goto(`${base}/federation`);
+  ok(control.test(await plain.page.locator("main").textContent()), "not told without JavaScript who controls the federation");
+  await plain.close();
   await sound(page, "federation");
   await page.locator("footer").getByRole("link", { name: "Aide" }).click();
   await page.getByRole("heading", { name: "Aide" }).waitFor();

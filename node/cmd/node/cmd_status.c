@@ -6,6 +6,7 @@
 #include "node/cmd/catalogue/groups/missing_keys.h"
 #include "node/cmd/governance/block_list.h"
 #include "node/cmd/governance/privacy_report.h"
+#include "node/cmd/node/control_report.h"
 #include "node/cmd/node/status_bootstrap.h"
 #include "node/cmd/node/status_governance.h"
 #include "node/cmd/node/status_labels.h"
@@ -246,7 +247,8 @@ static void restore_text(const struct fc_home *home, const struct fc_message_sta
 static void status_text(struct fc_cli *cli, struct fc_client *client,
                         const struct fc_message_status *status,
                         const struct fc_core_transfer *transfer,
-                        const struct fc_status_bootstrap *bootstrap)
+                        const struct fc_status_bootstrap *bootstrap,
+                        const struct fc_control_report *control)
 {
     char text[FC_CLOCK_TEXT_BYTES];
     const char *word = fc_show_sync_in_full(status);
@@ -282,6 +284,7 @@ static void status_text(struct fc_cli *cli, struct fc_client *client,
            status->disputed ? "  DISPUTED: two rival charters; choose one with fedcat charter pin"
                             : "",
            fc_hex_of(&status->federation));
+    fc_control_report_print(control, status->charter_version);
     if (status->health.lapsed > 0)
         printf("lapsed      %" PRIu64
                " decision%s left out by a charter rotation: governors run fedcat review\n",
@@ -542,6 +545,9 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
     struct fc_status_hubs hubs;
     status_hubs_fetch(client, &hubs);
     const struct fc_core_transfer transfer = transfer_fetch(client);
+    struct fc_control_report control = {0};
+    if (!input->check)
+        fc_control_report_fetch(client, &cli->home, &control);
     struct fc_message_status status;
     enum fc_err err = fc_client_status(client, &status);
     if (err != FC_OK)
@@ -560,6 +566,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_status_bootstrap_json(json, bootstrap);
         fc_status_signing_json(client, json);
         fc_status_governance_json(client, json);
+        fc_control_report_json(json, &control);
         status_hubs_json(json, &hubs);
         fc_status_privacy_json(json, &cli->home);
         status_pending_json(json, &cli->home);
@@ -576,7 +583,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    status_text(cli, client, &status, &transfer, bootstrap);
+    status_text(cli, client, &status, &transfer, bootstrap, &control);
     fc_status_signing_print(client);
     fc_status_governance_print(client, status.charter_version);
     fc_key_report_print(fc_buf_span(&input->keys));

@@ -260,4 +260,9 @@ void fc_service_conclude(struct fc_service *service, enum fc_verb verb, enum fc_
 FC_MUST_USE enum fc_err fc_service_look(struct fc_service *service, struct fc_span request,
                                         uint64_t now_ms, struct fc_buf *response);
 
+/* As the version in CHARTER, asks for the latest undisputed charter, even if it is not in force here
+ * yet. A new node gets the charters from `join`, but their carry lists only once it is admitted. An
+ * earlier release answers FC_E_MISSING. */
+#define FC_CHARTER_LATEST UINT64_MAX
+
 #endif

@@ -117,6 +117,38 @@ enum fc_err fc_service_record(struct fc_call *call)
     return FC_OK;
 }
 
+/* Returns NULL if the charter has no successor, or has rival ones. */
+static const struct fc_held *only_successor(const struct fc_ledger *ledger,
+                                            const struct fc_held *charter)
+{
+    const struct fc_held *found = NULL;
+    const size_t count = fc_ledger_record_count(ledger);
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type != FC_RECORD_CHARTER ||
+            !fc_hash_eq(&held->charter.previous, &charter->record.hash))
+            continue;
+        if (found)
+            return NULL;
+        found = held;
+    }
+    return found;
+}
+
+/* See FC_CHARTER_LATEST. Returns NULL if there is no charter. */
+static const struct fc_held *latest_charter(const struct fc_ledger *ledger)
+{
+    bool disputed = false;
+    const struct fc_held *latest = fc_ledger_charter(ledger, &disputed);
+    while (latest && !disputed) {
+        const struct fc_held *next = only_successor(ledger, latest);
+        if (!next)
+            break;
+        latest = next;
+    }
+    return latest;
+}
+
 enum fc_err fc_service_charter(struct fc_call *call)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
@@ -126,7 +158,9 @@ enum fc_err fc_service_charter(struct fc_call *call)
     if (err != FC_OK)
         return err;
     const struct fc_held *held = fc_ledger_charter(ledger, &disputed);
-    if (version != 0)
+    if (version == FC_CHARTER_LATEST)
+        held = latest_charter(ledger);
+    else if (version != 0)
         held = fc_ledger_charter_version(ledger, version);
     if (!held)
         return FC_E_MISSING;

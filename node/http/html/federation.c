@@ -3,6 +3,7 @@
 
 #include "node/http/html/page_layout.h"
 #include "node/http/html/pages.h"
+#include "node/http/i18n/control_sentence.h"
 #include "node/http/i18n/locale.h"
 
 static void put_governors(struct fc_html_page *page, const struct fc_charter *charter)
@@ -14,7 +15,9 @@ static void put_governors(struct fc_html_page *page, const struct fc_charter *ch
                   FC_SPAN_ARGS(governor->name),
                   FC_SPAN_ARGS(fc_locale_country_name(page->words, governor->country)));
     }
-    fc_markup(&page->main, NULL, "</dd>\n");
+    char sentence[FC_CONTROL_SENTENCE_BYTES];
+    fc_markup(&page->main, page->words, "</dd>\n<dt>{charter.rules}</dt><dd>%s</dd>\n",
+              fc_control_sentence(charter, page->words, sentence));
 }
 
 static void put_facts(struct fc_html_page *page, struct fc_replica *replica)

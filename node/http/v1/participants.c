@@ -5,6 +5,8 @@
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/withheld.h"
+#include "node/http/i18n/control_sentence.h"
+#include "node/http/rows/sources.h"
 #include "node/http/rows/sources.h"
 #include "node/http/server/privacy.h"
 #include "node/http/syntax/text.h"
@@ -298,6 +300,16 @@ static void get_record(struct fc_http_call *call)
     reply_record(call, held->record.bytes);
 }
 
+static void control_json(struct fc_http_call *call, struct fc_json *json,
+                         const struct fc_charter *charter)
+{
+    struct fc_request_reader request;
+    char sentence[FC_CONTROL_SENTENCE_BYTES];
+    const struct fc_row_reader *reader = fc_request_reader(call, &request);
+    fc_http_set(call, "Vary", "Accept-Language");
+    fc_json_text(json, "control", fc_control_sentence(charter, reader->words, sentence));
+}
+
 static void get_charter(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
@@ -321,6 +333,7 @@ static void get_charter(struct fc_http_call *call)
         const struct fc_held *settled =
             fc_ledger_charter_version(ledger, fc_ledger_settled_version(ledger));
         fc_json_hash(json, "settled", &settled->record.hash);
+        control_json(call, json, &held->charter);
         fc_record_json(json, "charter", &held->record, ledger);
     } else {
         fc_http_set(call, "Cache-Control", "no-store");

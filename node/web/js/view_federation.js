@@ -76,13 +76,13 @@ function tiles(status) {
 }
 
 function charterCard(charter, status) {
-  const it = charter.charter, governors = it.governors;
+  const { governors } = charter.charter;
   return h("section", { class: "card stack", "aria-labelledby": "charter" }, h("h2", { id: "charter" }, t("charter.title")),
     h("dl", { class: "facts" },
       h("dt", {}, t("charter.name")), h("dd", {}, t("charter.version", { name: status.charter, version: status.charter_version })),
       h("dt", {}, t("charter.id")), h("dd", { class: "hash" }, status.federation),
       h("dt", {}, t("charter.governors")), h("dd", {}, h("ul", { class: "plainlist" }, governors.map((each) => h("li", {}, `${each.name}, ${country(each.country)}`)))),
-      h("dt", {}, t("charter.rules")), h("dd", {}, t("charter.rules_text", { admit: it.admit, quorum: it.quorum, n: governors.length }))));
+      h("dt", {}, t("charter.rules")), h("dd", {}, charter.control)));
 }
 
 /* -- the view ------------------------------------------------------------------------------------ */

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/node/control_report.h"
 #include "node/cmd/node/setup/join_addresses.h"
 #include "node/cmd/node/setup/next_steps.h"
 #include "node/cmd/node/setup/operator_details.h"
@@ -22,6 +23,22 @@ struct input {
     struct fc_operator operator;
 };
 
+/* Says who controls the federation. This asks the node, and so follows fc_join_enter: the first
+ * charter, which is all that is known before, may have been replaced. An endpoint or a DNS seed
+ * brings no charter, and nothing is said. Like other notes, it goes to standard error. */
+static void note_control(struct fc_cli *cli)
+{
+    struct fc_client *client = NULL;
+    struct fc_control_report control = {0};
+    if (cli->quiet || cli->json)
+        return;
+    if (fc_client_open(cli, &client) == FC_OK)
+        fc_control_report_fetch(client, &cli->home, &control);
+    fc_client_close(client);
+    if (control.sentence[0])
+        fc_cli_note(cli, "governors   %s", control.sentence);
+}
+
 static enum fc_exit report(struct fc_cli *cli, const struct fc_join_request *join)
 {
     const struct fc_bootfile *boot = &join->boot;
@@ -33,6 +50,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_join_request *joi
         return fc_cli_print_json(cli, json);
     }
     printf("federation %s\n", fc_hex_of(&boot->federation));
+    note_control(cli);
     if (boot->node_count + boot->seed_count == 0)
         fc_cli_note(cli,
                     "0 nodes to dial: this is the first node, or its peers must connect to it");
@@ -309,6 +327,8 @@ static enum fc_exit apply_to(struct fc_join_request *join, struct fc_ask *ask,
         status = fc_operator_make(cli, operator);
     if (status == FC_EXIT_OK)
         status = fc_join_enter(join);
+    if (status == FC_EXIT_OK)
+        note_control(cli);
     if (status == FC_EXIT_OK && !before)
         status = sign_new(cli, operator, path, federation, &application);
     if (status == FC_EXIT_OK)

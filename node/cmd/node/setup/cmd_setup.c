@@ -19,6 +19,7 @@
 #include "node/governance/governance.h"
 #include "node/governance/signature_tally.h"
 #include "node/governance/signing.h"
+#include "node/http/i18n/control_sentence.h"
 #include "store/core/proof/proof.h"
 
 struct input {
@@ -247,10 +248,12 @@ static void report_founded(struct fc_cli *cli, const struct fc_founding_draft *d
                            bool is_running)
 {
     const struct fc_certificate *operator_certificate = draft->operator_certificate;
-    printf("%.*s is founded, and this is its first node.\n  federation  %s\n"
+    char control[FC_CONTROL_SENTENCE_BYTES];
+    fc_control_sentence(draft->terms, fc_words_choose("en"), control);
+    printf("%.*s is founded, and this is its first node.\n  federation  %s\n  governors   %s\n"
            "  operator    %.*s (%.*s)\n  keys        %s/keys\n",
            (int)draft->terms->name.len, (const char *)draft->terms->name.data,
-           fc_hex_of(&draft->charter->hash), (int)operator_certificate->name.len,
+           fc_hex_of(&draft->charter->hash), control, (int)operator_certificate->name.len,
            (const char *)operator_certificate->name.data, (int)operator_certificate->country.len,
            (const char *)operator_certificate->country.data, cli->home.path);
     fc_next_start(cli, is_running);
