@@ -1,13 +1,13 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "node/cmd/governance/privacy_report.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/oversight/decision_text.h"
 #include "node/control/oversight/issuer_changes.h"
 #include "node/governance/governance.h"
+#include "node/state/access/privacy_state.h"
 #include "store/util/date.h"
 
 /* `log`: who signed what, in the order it arrived here. */

@@ -18,7 +18,7 @@
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/governance/ruleset_draft.h"
 #include "node/cmd/governance/ruleset_list.h"
-#include "node/cmd/governance/section_rule.h"
+#include "node/cmd/review/section_rule.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/restricted/group_check_cache.h"

@@ -38,23 +38,6 @@ void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home)
     fc_json_end(json);
 }
 
-struct fc_privacy_memory fc_privacy_memory_of_home(const struct fc_home *home,
-                                                   const struct fc_ledger *ledger)
-{
-    struct fc_privacy_state state;
-    (void)fc_privacy_state_load(home, &state);
-    return fc_privacy_state_memory(&state, ledger);
-}
-
-struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
-                                               const struct fc_ledger *ledger)
-{
-    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
-    const struct fc_privacy_memory memory = fc_privacy_memory_of_home(home, ledger);
-    const struct fc_hash federation = first ? first->record.hash : (struct fc_hash){{0}};
-    return fc_privacy_rule(ledger, &federation, &memory);
-}
-
 static bool has_setting(const struct fc_node *node, enum fc_config_privacy setting)
 {
     return fc_span_eq(node->privacy, fc_span_str(fc_config_privacy_words[setting]));

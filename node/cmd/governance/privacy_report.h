@@ -16,15 +16,6 @@ void fc_status_privacy_print(const struct fc_home *home);
 /* Adds the member "privacy" to the open JSON object. */
 void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home);
 
-/* Returns what this node has saved in its home about the privacy rule. A node saves the rule so
- * that it stays private even if the rule's record drops out of the ledger. */
-struct fc_privacy_memory fc_privacy_memory_of_home(const struct fc_home *home,
-                                                   const struct fc_ledger *ledger);
-
-/* Returns the privacy rule in force, from the ledger and the node's saved state. */
-struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
-                                               const struct fc_ledger *ledger);
-
 /* Prints one line: key, operator, release and what the node does about the rule. */
 void fc_privacy_node_print(const struct fc_ledger *ledger, const struct fc_node *node, FILE *out);
 /* The end of that line alone: the release, in a column of 10, and whether it follows the rule. */

@@ -8,6 +8,7 @@
 #include "node/control/render/show.h"
 #include "node/governance/ledger_load.h"
 #include "node/os/terminal.h"
+#include "node/state/access/privacy_state.h"
 
 enum { NAME_COLUMNS = 28, COUNTRY_COLUMNS = 7 };
 

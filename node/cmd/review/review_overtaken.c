@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/cmd/governance/section_rule.h"
+#include "node/cmd/review/section_rule.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/render/record_text.h"
 #include "node/governance/section_merge.h"

@@ -15,9 +15,9 @@
 #include "node/state/access/privacy_state.h"
 #include "store/core/ledger/pins.h"
 #include "store/core/ledger/traits.h"
-#include "store/core/local/gap_notes.h"
 #include "store/core/local/imposed_keys.h"
 #include "store/core/local/settling.h"
+#include "store/core/replica/gap_notes.h"
 #include "store/util/sorted.h"
 
 /* How long newly imposed keys are reported, and how long a checkpoint is taken to show which

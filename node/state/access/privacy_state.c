@@ -69,6 +69,23 @@ struct fc_privacy_memory fc_privacy_state_memory(const struct fc_privacy_state *
     return memory;
 }
 
+struct fc_privacy_memory fc_privacy_memory_of_home(const struct fc_home *home,
+                                                   const struct fc_ledger *ledger)
+{
+    struct fc_privacy_state state;
+    (void)fc_privacy_state_load(home, &state);
+    return fc_privacy_state_memory(&state, ledger);
+}
+
+struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
+                                               const struct fc_ledger *ledger)
+{
+    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
+    const struct fc_privacy_memory memory = fc_privacy_memory_of_home(home, ledger);
+    const struct fc_hash federation = first ? first->record.hash : (struct fc_hash){{0}};
+    return fc_privacy_rule(ledger, &federation, &memory);
+}
+
 const char *fc_privacy_state_text(const struct fc_privacy_state *state)
 {
     switch (state->setting) {

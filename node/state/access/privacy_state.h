@@ -44,6 +44,15 @@ FC_MUST_USE enum fc_err fc_privacy_state_save(const struct fc_home *home,
 struct fc_privacy_memory fc_privacy_state_memory(const struct fc_privacy_state *state,
                                                  const struct fc_ledger *ledger);
 
+/* Returns what this node has saved in its home about the privacy rule. A node saves the rule so
+ * that it stays private even if the rule's record drops out of the ledger. */
+struct fc_privacy_memory fc_privacy_memory_of_home(const struct fc_home *home,
+                                                   const struct fc_ledger *ledger);
+
+/* Returns the privacy rule in force, from the ledger and the node's saved state. */
+struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
+                                               const struct fc_ledger *ledger);
+
 /* Returns a static text for the log and `status` that says whether reading needs a sign-in, and
  * why. Returns NULL for an ordinary public node. */
 const char *fc_privacy_state_text(const struct fc_privacy_state *state);

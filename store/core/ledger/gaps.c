@@ -4,31 +4,6 @@
 
 #include "store/core/ledger/priv.h"
 
-/* A ledger that has never seen a rival has excluded nothing, so whatever waits will arrive. */
-static bool knows_rivals(const struct roll *roll)
-{
-    return roll->disputes.count > 0;
-}
-
-static bool is_owners_recovery(const struct party *party, const struct fc_certificate *certificate)
-{
-    return party && party->first && certificate->r > 0 &&
-           fc_key_eq(&certificate->recovery_key, &party->first->recovery_key);
-}
-
-bool fc_party_followed_recovery(const struct roll *roll, const struct party *party,
-                                const struct fc_certificate *recovery)
-{
-    if (!knows_rivals(roll) || !is_owners_recovery(party, recovery))
-        return false;
-    for (size_t i = 0; i < party->certificates.count; i++) {
-        const struct fc_certificate *other = &party->certificates.list[i]->fact->held.certificate;
-        if (other->r == 0 && fc_certificate_same_heads(other, recovery))
-            return true;
-    }
-    return false;
-}
-
 static bool find_in_certificate(const struct roll *roll, const struct fc_record *record,
                                 struct fc_ledger_gap *out)
 {
@@ -39,7 +14,8 @@ static bool find_in_certificate(const struct roll *roll, const struct fc_record 
     if (certificate.r > 0) {
         out->kind = FC_LEDGER_GAP_REPLACED_KEY;
         out->number = certificate.incarnation;
-        return is_owners_recovery(fc_ledger_party(roll, &certificate.participant), &certificate) &&
+        return fc_party_is_owners_recovery(fc_ledger_party(roll, &certificate.participant),
+                                           &certificate) &&
                fc_ledger_verify(roll, record, &certificate.recovery_key);
     }
 
@@ -80,7 +56,8 @@ bool fc_ledger_gap_find(const struct fc_ledger *ledger, const struct fc_record *
 {
     const struct roll *roll = ledger->roll;
     *out = (struct fc_ledger_gap){.record = record->hash};
-    if (!knows_rivals(roll))
+    /* A ledger that has never seen a rival has excluded nothing, so whatever waits will arrive. */
+    if (roll->disputes.count == 0)
         return false;
     bool found = false;
     if (record->type == FC_RECORD_CERTIFICATE)

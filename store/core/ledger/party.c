@@ -109,6 +109,29 @@ static bool alike(const struct fc_certificate *a, const struct fc_certificate *b
     return a->r == b->r && fc_certificate_same_line(a, b);
 }
 
+bool fc_party_is_owners_recovery(const struct party *party,
+                                 const struct fc_certificate *certificate)
+{
+    return party && party->first && certificate->r > 0 &&
+           fc_key_eq(&certificate->recovery_key, &party->first->recovery_key);
+}
+
+/* Whether governors have certified the feed key that this recovery of the owner chose, in a
+ * federation where a pin may have kept the recovery's base out (gaps.h). It is then held without
+ * that base: it never counts, but shows that the key is not imposed. */
+static bool governors_followed(const struct roll *roll, const struct party *party,
+                               const struct fc_certificate *recovery)
+{
+    if (roll->disputes.count == 0 || !fc_party_is_owners_recovery(party, recovery))
+        return false;
+    for (size_t i = 0; i < party->certificates.count; i++) {
+        const struct fc_certificate *other = &party->certificates.list[i]->fact->held.certificate;
+        if (other->r == 0 && fc_certificate_same_heads(other, recovery))
+            return true;
+    }
+    return false;
+}
+
 static enum fc_err check_recovery(const struct roll *roll, const struct party *party,
                                   const struct slot *slot, struct slot **displaced)
 {
@@ -119,7 +142,7 @@ static enum fc_err check_recovery(const struct roll *roll, const struct party *p
         return FC_E_BOUND;
     if (!fc_ledger_verify(roll, &slot->fact->held.record, &certificate->recovery_key))
         return FC_E_SIGNATURE;
-    if (!fc_party_base(party, certificate) && !fc_party_followed_recovery(roll, party, certificate))
+    if (!fc_party_base(party, certificate) && !governors_followed(roll, party, certificate))
         return FC_E_UNKNOWN;
     for (size_t i = 0; i < party->certificates.count; i++) {
         struct slot *other = party->certificates.list[i];

@@ -300,6 +300,9 @@ bool fc_certificate_same_line(const struct fc_certificate *a, const struct fc_ce
 bool fc_certificate_same_heads(const struct fc_certificate *a, const struct fc_certificate *b);
 /* Whether the participant's id is the hash of these keys. */
 bool fc_certificate_has_first_keys(const struct fc_certificate *certificate);
+/* Whether it is a recovery with the party's first recovery key. `party` may be NULL. */
+bool fc_party_is_owners_recovery(const struct party *party,
+                                 const struct fc_certificate *certificate);
 /* Where a certificate stands in its party's list, or would. */
 size_t fc_party_certificate_place(const struct party *party, const struct slot *slot);
 /* Whether the feed goes on, or went, under the same incarnation, key and floor. */
@@ -315,13 +318,6 @@ bool fc_party_evidence_counts(const struct roll *roll, const struct party *party
 
 /* Whether one of FC_GOVERNED_TABLE counts. */
 void fc_governed_count(struct roll *roll, struct slot *slot);
-
-/* store/core/ledger/gaps.c */
-/* Whether governors have certified the feed key that this recovery of the owner chose, in a
- * federation where a pin may have kept the recovery's base out. It is then held without that base:
- * it never counts, but shows that the key is not imposed. */
-bool fc_party_followed_recovery(const struct roll *roll, const struct party *party,
-                                const struct fc_certificate *recovery);
 
 /* store/core/ledger/imposed.c */
 bool fc_party_has_foreign_keys(const struct party *party);

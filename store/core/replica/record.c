@@ -6,7 +6,7 @@
 
 #include "store/core/ledger/frozen.h"
 #include "store/core/ledger/rules.h"
-#include "store/core/local/gap_notes.h"
+#include "store/core/replica/gap_notes.h"
 
 struct fc_local_key fc_charter_key(char kind, const struct fc_hash *charter)
 {

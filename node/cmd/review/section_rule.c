@@ -1,10 +1,10 @@
-#include "node/cmd/governance/section_rule.h"
+#include "node/cmd/review/section_rule.h"
 
 #include <string.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
-#include "node/cmd/governance/privacy_report.h"
 #include "node/governance/takedowns.h"
+#include "node/state/access/privacy_state.h"
 #include "store/core/ledger/numbers.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/section.h"

@@ -1,4 +1,4 @@
-#include "store/core/local/gap_notes.h"
+#include "store/core/replica/gap_notes.h"
 
 #include <string.h>
 

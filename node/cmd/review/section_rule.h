@@ -1,7 +1,7 @@
 /* Proposes new data for a section of the rules: writes the rule that governors sign, and gives the
- * data to the node. cmd_rules.c explains the terms. */
-#ifndef FC_NODE_CMD_GOVERNANCE_SECTION_RULE_H
-#define FC_NODE_CMD_GOVERNANCE_SECTION_RULE_H
+ * data to the node. node/cmd/governance/cmd_rules.c explains the terms. */
+#ifndef FC_NODE_CMD_REVIEW_SECTION_RULE_H
+#define FC_NODE_CMD_REVIEW_SECTION_RULE_H
 
 #include "node/control/cli/client.h"
 #include "store/core/ledger/ledger.h"

@@ -1,7 +1,7 @@
 /* Remembers the gaps in the ledger (store/core/ledger/gaps.h), so that the node can report them.
  * The records that show them are never stored. */
-#ifndef FC_STORE_CORE_LOCAL_GAP_NOTES_H
-#define FC_STORE_CORE_LOCAL_GAP_NOTES_H
+#ifndef FC_STORE_CORE_REPLICA_GAP_NOTES_H
+#define FC_STORE_CORE_REPLICA_GAP_NOTES_H
 
 #include "store/core/ledger/gaps.h"
 #include "store/core/replica/replica.h"
