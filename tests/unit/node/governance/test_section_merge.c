@@ -18,10 +18,11 @@ static void write_mirrors(const char *items, struct fc_buf *out)
     for (const char *item = items; *item; item += 2) {
         if (item > items)
             fc_buf_text(out, ",");
-        fc_buf_format(out,
-                      "{\"participant\":\"%064d\",\"name\":\"%c\",\"url\":\"https://%c.example/list\","
-                      "\"schemes\":[\"hds\"],\"max_age_days\":%c}",
-                      1, item[0], item[0], item[1]);
+        fc_buf_format(
+            out,
+            "{\"participant\":\"%064d\",\"name\":\"%c\",\"url\":\"https://%c.example/list\","
+            "\"schemes\":[\"hds\"],\"max_age_days\":%c}",
+            1, item[0], item[0], item[1]);
     }
     fc_buf_text(out, "]}");
 }
