@@ -27,6 +27,7 @@ PASSED_TEST = re.compile(r" *\d+/\d+ +passed +(?P<s>[\d.]+) s +(?P<cpu>[\d.]+) s
 FINISHED_STEP = re.compile(r"== (?P<name>.*) took (?P<s>[\d.]+) s, (?P<cpu>[\d.]+) s of CPU")
 # A smaller change is noise, and would only clutter the table's history.
 NOISE_SHARE, NOISE_S = 0.25, 1.0
+LONG_S = 200
 
 
 class Cost(NamedTuple):
@@ -50,6 +51,10 @@ def read_costs() -> dict[str, Cost]:
     return costs
 
 
+def is_noise(old: float, new: float) -> bool:
+    return abs(new - old) <= max(NOISE_S, NOISE_SHARE * old)
+
+
 def updated(costs: dict[str, Cost], output: Iterable[str]) -> dict[str, Cost]:
     """The costs with the measurements in these lines of a run's output."""
     costs = dict(costs)
@@ -60,7 +65,9 @@ def updated(costs: dict[str, Cost], output: Iterable[str]) -> dict[str, Cost]:
             continue
         new = Cost(float(found["cpu"]), float(found["s"]))
         old = costs.get(found["name"])
-        if old and abs(new.cpu_s - old.cpu_s) <= max(NOISE_S, NOISE_SHARE * old.cpu_s):
+        # Durations vary with the load, and matter only when they are long.
+        is_much_longer = old and new.seconds > max(LONG_S, 2 * old.seconds)
+        if old and is_noise(old.cpu_s, new.cpu_s) and not is_much_longer:
             continue
         # The table has the cost with empty caches. A step that was quicker probably found one.
         if old and step and new.cpu_s < old.cpu_s:
@@ -70,8 +77,12 @@ def updated(costs: dict[str, Cost], output: Iterable[str]) -> dict[str, Cost]:
 
 
 def main() -> None:
-    before = read_costs()
-    after = updated(before, sys.stdin)
+    if not TABLE.parent.is_dir():
+        raise UsageError("start this program in the project's root")
+    before, output = read_costs(), list(sys.stdin)
+    if not updated({}, output):
+        raise UsageError("the input has no test that passed: it must be the output of tests/run")
+    after = updated(before, output)
     rows = [f"{cost.cpu_s:7.1f} {cost.seconds:9.0f}  {name}\n"
             for name, cost in sorted(after.items())]
     TABLE.write_text(HEADING + "".join(rows))

@@ -3,9 +3,10 @@
 Quick answers come first, and steps overlap so that no processor waits.
 """
 
+import sys
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor, wait
-from contextlib import contextmanager
+from contextlib import contextmanager, redirect_stdout
 from pathlib import Path
 
 from budget import Plan, plan_run
@@ -120,7 +121,8 @@ class Run:
 
     def list_tests(self, build: Build) -> None:
         with self.counting_failed_steps():
-            names = list(self.choose(build))
+            with redirect_stdout(sys.stderr):  # so that the output is nothing but the names
+                names = list(self.choose(build))
             if self.plan:
                 names = [test.title for test in self.plan.chosen]
             print("\n".join(names))

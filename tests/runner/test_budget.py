@@ -145,6 +145,10 @@ class Table(Project):
         self.assertEqual(measured(10), [10, 100])
         self.assertEqual(measured(200), [200, 200])
 
+    def test_a_test_that_waits_much_longer_changes_its_row(self) -> None:
+        output = ["   1/1    passed   500.0 s  20.0 s CPU  test"]
+        self.assertEqual(updated({"test": Cost(20, 30)}, output), {"test": Cost(20, 500)})
+
     def test_a_malformed_row_is_named(self) -> None:
         self.add("one", "true")
         self.write("tests/runner/costs.txt", "slow one")
