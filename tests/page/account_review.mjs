@@ -236,6 +236,8 @@ test("a proposal that another has overtaken is offered on top of it, for new sig
   assert.doesNotMatch(await item.innerText(), /removed/);
   await f.axe(alice, "review-overtaken");
   await sign(alice, item, "other governors");
+  await f.eventually(() => second.run("rules", "issuer", "list").includes("Quick Office"));
+  await bruno.reload(); /* it still shows the old proposal, with the same signature */
   await sign(bruno, await pendingItem(bruno, "Slow Office hinzugefügt", "Signiert von: Governor 1"), "vollständig");
   await f.eventually(() => ["Quick Office", "Slow Office"].every((name) => issuers().includes(name)));
 });

@@ -35,8 +35,8 @@ static bool warn_if_open(const struct draft *draft, const struct fc_record *reco
         return false;
     fc_cli_warn(draft->cli,
                 "warning: another proposal for the section %.*s, %.8s, is still pending. Only one "
-                "of the two can come into force as it is; fedcat review then offers the other's "
-                "change again, for new signatures",
+                "of the two can come into force as it is. Keep the other's file: fedcat review "
+                "FILE then offers its change again, for new signatures",
                 (int)draft->rule.section.len, (const char *)draft->rule.section.data,
                 fc_hex_of(&record->hash));
     return true;

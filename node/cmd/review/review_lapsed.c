@@ -246,9 +246,15 @@ static enum fc_exit check_id(struct fc_cli *cli, const struct fc_review *review,
             found++;
     if (found == 1 || strcmp(id, "unverified") == 0)
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "--dismiss %.64s: %s; nothing was dismissed", id,
-                found == 0 ? "no lapsed decision has that id" : "the id prefix is ambiguous");
-    return found == 0 ? FC_EXIT_MISSING : FC_EXIT_USAGE;
+    if (found > 1) {
+        fc_cli_warn(cli, "--dismiss %.64s: the id prefix is ambiguous; nothing was dismissed", id);
+        return FC_EXIT_USAGE;
+    }
+    fc_cli_warn(cli,
+                "--dismiss %.64s: no lapsed decision has that id, and no overtaken proposal; "
+                "nothing was dismissed. If it is only in a file, name that file too",
+                id);
+    return FC_EXIT_MISSING;
 }
 
 enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint32_t count,

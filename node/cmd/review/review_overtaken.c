@@ -301,7 +301,7 @@ void fc_review_skip_competing(const struct fc_cli *cli, struct fc_review *review
             review->skipped = true;
             fc_cli_warn(cli,
                         "%.8s was not signed: %.8s changes the same rules. Once that is in force, "
-                        "review offers this change on top of it",
+                        "repeat this review with the same files to get this change on top of it",
                         fc_hex_of(&item->stable_id), fc_hex_of(&review->items[j].stable_id));
         }
     }

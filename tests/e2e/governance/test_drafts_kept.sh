@@ -1,5 +1,6 @@
 #!/bin/bash
 # No command overwrites a draft. The new one takes the file's name, and the earlier one is kept.
+# shellcheck disable=SC2154 # governance.sh sets the keys
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"
 

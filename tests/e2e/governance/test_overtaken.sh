@@ -1,5 +1,6 @@
 #!/bin/bash
 # Several proposals for one section of the rules are pending, and all of them come into force.
+# shellcheck disable=SC2154 # governance.sh sets the keys
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"
 

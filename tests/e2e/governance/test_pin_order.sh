@@ -2,6 +2,7 @@
 # A member is admitted under the successor of a rival charter, and replaces its feed key. The node
 # "old" pins the genuine charter before it sees the rival, and the hub afterwards. Both must end with
 # the member and its offers.
+# shellcheck disable=SC2154 # governance.sh sets the keys
 . "$(dirname "$0")/../lib.sh"
 . "$(dirname "$0")/../governance.sh"
 
