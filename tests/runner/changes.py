@@ -5,10 +5,12 @@ Nearness is a guess from names and folders. The answer is quick, and replaces no
 
 import os
 import re
+import shutil
 import subprocess
 from functools import cache
 from pathlib import Path, PurePath
 
+from builder import install
 from errors import UsageError
 from registry import Tests
 from stages import say
@@ -42,6 +44,8 @@ SOURCES = ("store/", "net/", "node/", "sim/")
 
 def git(*arguments: str) -> str:
     """The output of git, or nothing if it fails."""
+    if not shutil.which("git"):  # the clone may have been made on another machine
+        install(["script"])
     done = subprocess.run(["git", *arguments], capture_output=True, text=True)
     return done.stdout.strip() if done.returncode == 0 else ""
 
