@@ -540,6 +540,8 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     if (status == FC_EXIT_OK && !cli->json)
         fc_review_print(cli, &review, ledger);
     if (status == FC_EXIT_OK)
+        fc_review_warn_of_renamings(cli, ledger, !input->common.records, &review);
+    if (status == FC_EXIT_OK)
         status = choose(cli, input, ledger, own_keys, &review);
     fc_review_choose_parts(&review);
     if (status == FC_EXIT_OK)

@@ -110,6 +110,12 @@ void fc_review_choose_parts(struct fc_review *review);
 /* Like fc_applications_drop, but also drops the takedowns of a dataset's parts. */
 enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t count);
 
+/* -- review_renamings.c ------------------------------------------------------------------------ */
+
+/* Warns of each item that gives a member the name of a provider whose offers it copies. */
+void fc_review_warn_of_renamings(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
+                                 const struct fc_review *review);
+
 /* -- review_warnings.c ------------------------------------------------------------------------- */
 
 /* Fills in each item's `duplicates`: the other participants that have the same name, URL or key. If

@@ -24,8 +24,7 @@
 #include "store/util/sorted.h"
 #include "store/util/url.h"
 
-#define DEFAULT_BASE "urn:fedcat:sheet:"
-#define TITLE_PART   "title:" /* cannot clash with an ID, whose colon is percent-encoded */
+#define TITLE_PART "title:" /* cannot clash with an ID, whose colon is percent-encoded */
 
 enum { DIGEST_BYTES = 16 };
 #define AMBIGUOUS UINT32_MAX /* in the map: the text has several different values */
@@ -61,14 +60,6 @@ struct grouping {
     bool has_candidates; /* they are collected on first use */
     enum fc_err err;
 };
-
-char *fc_sheet_key_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES])
-{
-    char hex[17];
-    fc_hex(participant->b, 8, hex);
-    (void)snprintf(out, FC_SHEET_BASE_BYTES, DEFAULT_BASE "%s:", hex);
-    return out;
-}
 
 bool fc_sheet_is_iri(const char *text)
 {
@@ -147,7 +138,7 @@ static const char *compose_key(struct grouping *grouping, const char *infix, con
 
 static const char *base_of(const struct fc_sheet_reading *reading)
 {
-    return reading->options->base ? reading->options->base : DEFAULT_BASE;
+    return reading->options->base ? reading->options->base : FC_SHEET_KEY_PREFIX;
 }
 
 /* Whether an entry is published under the key. `sink->get_published` looks it up. FC_E_WITHHELD

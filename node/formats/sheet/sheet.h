@@ -5,6 +5,7 @@
 
 #include "node/formats/table/sheet_problem.h"
 #include "node/formats/table/workbook.h"
+#include "store/model/description/sheet_keys.h"
 
 struct fc_hash;
 enum fc_sheet_dates { FC_SHEET_DATES_DETECT, FC_SHEET_DAY_FIRST, FC_SHEET_MONTH_FIRST };
@@ -39,12 +40,6 @@ struct fc_sheet_options {
     bool audience_stated;
     struct fc_sheet_locale locale; /* the language in which conflict messages show values */
 };
-
-enum { FC_SHEET_BASE_BYTES = 64 };
-
-/* Writes the usual `base` for a participant, so that an upload and `fedcat import` give the same
- * keys. Returns `out`. */
-char *fc_sheet_key_base(const struct fc_hash *participant, char out[FC_SHEET_BASE_BYTES]);
 
 enum fc_sheet_change {
     FC_SHEET_ADDED,

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "store/core/ledger/former_names.h"
 #include "store/core/ledger/traits.h"
 #include "store/derived/views/feed_stamp.h"
 #include "store/derived/views/source.h"
@@ -87,6 +88,11 @@ static void pack_identity(struct collector *collector, const struct fc_certifica
 {
     fc_pack_bin(&collector->value, certificate->name);
     fc_pack_bin(&collector->value, certificate->url);
+    const struct fc_ledger *ledger = collector->run->layers[0].replica->ledger;
+    struct fc_span name;
+    size_t cursor = 0;
+    while (fc_ledger_next_former_name(ledger, &certificate->participant, &cursor, &name))
+        fc_pack_bin(&collector->value, name);
 }
 
 /* For a private view: adds one fact that covers a feed owner's name and URL, and the state of its

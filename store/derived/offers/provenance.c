@@ -46,7 +46,7 @@ enum fc_err fc_offer_provenance_get(struct fc_replica *replica, const struct fc_
         err = fc_offer_list_entry(replica, participant, document.about.list, &list_entry);
     if (err == FC_OK)
         err = fc_identities_refresh(replica->derived ? replica->source : replica, &identities);
-    fc_identities_signer_marks(&identities, certificate, &marks);
+    fc_identities_signer_marks(&identities, replica->ledger, certificate, &marks);
     fc_provenance_pack(&out->provenance, certificate->name, &marks, fc_buf_span(&list_entry));
     fc_identities_finish(&identities);
     fc_document_finish(&document);

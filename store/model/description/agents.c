@@ -6,6 +6,7 @@
  * An agent may be a described node, or just an IRI or a name. */
 #include "store/model/codes/gazetteer.h"
 #include "store/model/description/describer.h"
+#include "store/model/description/origin.h"
 #include "store/model/document/contact.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
@@ -163,6 +164,21 @@ static struct fc_desc_texts organisation_of(struct fc_describer *describer,
     return fc_desc_dedup_texts(describer, &names);
 }
 
+static const char *member_identifier_of(struct fc_describer *describer,
+                                        const struct fc_desc_node *node)
+{
+    const struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_IDENTIFIER);
+    const char *found = NULL;
+    for (uint32_t i = 0; i < objects.count; i++) {
+        if (!fc_is_member_identifier(objects.items[i].text))
+            continue;
+        objects.items[i].is_used = true;
+        if (!found)
+            found = objects.items[i].text;
+    }
+    return found;
+}
+
 /* Fills in an agent from the node that describes it. `role` is the property by which the entry
  * refers to the agent. Authors and contacts go by their own names; providers and publishers go by
  * their organisation's. */
@@ -179,6 +195,7 @@ static void read_agent_node(struct fc_describer *describer, const struct fc_desc
                           fc_desc_preferred_objects(describer, node, FC_PROP_CONTACT_NAME));
         agent->names = fc_desc_dedup_texts(describer, &names);
     }
+    agent->member = member_identifier_of(describer, node);
     agent->country = fc_desc_country(describer, node);
     agent->email = first_valid_contact(describer, node, FC_PROP_EMAIL, fc_contact_email);
     agent->phone = first_valid_contact(describer, node, FC_PROP_PHONE, fc_contact_phone);

@@ -14,11 +14,13 @@
 #include "store/model/description/attestation.h"
 #include "store/model/description/attributes.h"
 #include "store/model/description/offer_terms.h"
+#include "store/model/description/service_status.h"
 #include "store/model/document/statements.h"
 #include "store/model/price/periods.h"
 
 struct fc_desc_agent { /* an organisation, a person or a contact point */
     const char *iri;
+    const char *member; /* its identifier as a member of a federation (origin.h), or NULL */
     struct fc_desc_texts names;
     const char *country;             /* ISO 3166-1 alpha-2 */
     const char *email, *phone, *url; /* safe to link to (store/model/document/contact.h) */
@@ -124,6 +126,7 @@ struct fc_description {
     const char *variant_of;   /* the IRI of the service that it is a size of (inheritance.h) */
     const char *service_name; /* of that service, once it is found */
     bool has_inherited;       /* that service's statements were added */
+    enum fc_service_status service_status; /* of that service; active if there is none */
     const struct fc_code *lifecycle;       /* NULL if it is current */
     struct fc_desc_unreads not_understood; /* the first FC_UNREAD_LISTED_MAX */
     /* The countries that the set of a filter `hosting-only` or `jurisdiction-only` must contain,

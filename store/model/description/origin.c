@@ -1,5 +1,7 @@
 #include "store/model/description/origin.h"
 
+#include <stdio.h>
+
 #include "store/util/ascii.h"
 #include "store/util/json/json.h"
 #include "store/util/pack.h"
@@ -10,6 +12,18 @@ const char *fc_offer_origin_name(enum fc_offer_origin origin)
 {
     static const char *const names[] = {[FC_OFFER_OWN] = "own", [FC_OFFER_COPY] = "copy"};
     return names[origin];
+}
+
+const char *fc_member_identifier(const struct fc_hash *member, char out[FC_MEMBER_IDENTIFIER_BYTES])
+{
+    (void)snprintf(out, FC_MEMBER_IDENTIFIER_BYTES, FC_MEMBER_IDENTIFIER_PREFIX "%s",
+                   fc_hex_of(member));
+    return out;
+}
+
+bool fc_is_member_identifier(const char *text)
+{
+    return text && fc_span_begins(fc_span_str(text), fc_span_str(FC_MEMBER_IDENTIFIER_PREFIX));
 }
 
 /* -- marks ------------------------------------------------------------------------------------- */
@@ -29,6 +43,12 @@ static void add_mark(struct fc_origin_marks *marks, uint64_t seed, struct fc_spa
     const uint64_t mark = fc_quick_hash(seed, text);
     if (text.len > 0 && marks->count < FC_ORIGIN_MARKS_MAX && !has_mark(marks, mark))
         marks->items[marks->count++] = mark;
+}
+
+uint64_t fc_origin_mark_of_name(struct fc_span name)
+{
+    char folded[FC_TEXT_BYTES_MAX];
+    return fc_quick_hash(SEED_NAME, fc_span(folded, fc_fold(name, folded, sizeof folded)));
 }
 
 static void add_name(struct fc_origin_marks *marks, struct fc_span name)
@@ -61,6 +81,8 @@ static void add_iri(struct fc_origin_marks *marks, struct fc_span iri, bool with
 static void marks_of_agent(const struct fc_desc_agent *agent, struct fc_origin_marks *out)
 {
     out->count = 0;
+    if (agent->member)
+        add_mark(out, SEED_IRI, fc_span_str(agent->member));
     if (agent->iri)
         add_iri(out, fc_span_str(agent->iri), true);
     for (uint32_t i = 0; i < agent->names.count; i++)
@@ -114,11 +136,28 @@ void fc_origin_marks_from_text(const char *text, struct fc_origin_marks *out)
                      : 0;
 }
 
-void fc_origin_marks_of_signer(struct fc_span name, struct fc_span url, struct fc_origin_marks *out)
+void fc_origin_marks_of_signer(const struct fc_hash *id, struct fc_span name, struct fc_span url,
+                               struct fc_origin_marks *out)
 {
+    char identifier[FC_MEMBER_IDENTIFIER_BYTES];
     out->count = 0;
+    add_mark(out, SEED_IRI, fc_span_str(fc_member_identifier(id, identifier)));
     add_name(out, name);
     add_iri(out, url, false);
+}
+
+void fc_origin_marks_add_former_name(struct fc_origin_marks *signer, struct fc_span name)
+{
+    add_name(signer, name);
+}
+
+bool fc_origin_is_former_name(const struct fc_origin_marks *signer, struct fc_span signer_name,
+                              struct fc_span name)
+{
+    if (fc_span_eq(name, signer_name))
+        return false;
+    const uint64_t mark = fc_origin_mark_of_name(name);
+    return has_mark(signer, mark) && mark != fc_origin_mark_of_name(signer_name);
 }
 
 void fc_origin_marks_add_identity(struct fc_origin_marks *signer, struct fc_span value)
@@ -154,6 +193,35 @@ void fc_provenance_pack(struct fc_buf *out, struct fc_span signer_name,
         fc_pack_bin(out, fields[i].len > 0 ? fields[i] : fc_span("", 0));
 }
 
+/* Returns whether the agent had a former name of the signer, and now has its present one. */
+static bool rename_agent(struct fc_document *document, const struct fc_origin_marks *signer,
+                         const char *signer_name, struct fc_desc_agent *agent)
+{
+    if (agent->names.count == 0 ||
+        !fc_origin_is_former_name(signer, fc_span_str(signer_name),
+                                  fc_span_str(agent->names.items[0].text)))
+        return false;
+    struct fc_desc_text *name = fc_arena_alloc(&document->arena, sizeof *name);
+    if (!name)
+        return false;
+    *name = (struct fc_desc_text){.text = signer_name};
+    agent->names = (struct fc_desc_texts){name, 1};
+    return true;
+}
+
+static void rename_providers(struct fc_document *document, const struct fc_origin_marks *signer,
+                             const char *signer_name)
+{
+    struct fc_description *about = &document->about;
+    if (rename_agent(document, signer, signer_name, &about->provider))
+        document->provider_name = fc_arena_copy(&document->arena, fc_span_str(signer_name));
+    (void)rename_agent(document, signer, signer_name, &about->publisher);
+    /* The list is in the document's own arena, and is const only for its readers. */
+    struct fc_desc_agent *all = (struct fc_desc_agent *)(uintptr_t)about->providers.items;
+    for (uint32_t i = 0; i < about->providers.count; i++)
+        (void)rename_agent(document, signer, signer_name, &all[i]);
+}
+
 void fc_provenance_describe(struct fc_document *document, struct fc_span packed)
 {
     struct fc_unpack in;
@@ -173,6 +241,8 @@ void fc_provenance_describe(struct fc_document *document, struct fc_span packed)
         memcpy(signer.items, marks.data, marks.len);
     provenance->origin = fc_offer_origin(&offer, &signer);
     provenance->signer = name.len > 0 ? fc_arena_copy(&document->arena, name) : NULL;
+    if (provenance->signer)
+        rename_providers(document, &signer, provenance->signer);
     (void)fc_list_entry_read(list_entry, &provenance->list);
     document->about.provenance = provenance;
 }

@@ -1,6 +1,7 @@
 /* Who speaks in an offer: its provider, or a member that has copied it. An offer is its signer's
- * own if every provider in it has the signer's name, or an IRI in one of its domains or
- * DIDs. Registers ask the same (store/derived/offers/attest_register.c).
+ * own if every provider in it has the signer's identifier, a name that the signer has or had, or an
+ * IRI in one of its domains or DIDs. Registers ask the same
+ * (store/derived/offers/attest_register.c).
  *
  * An offer is indexed without its signer's certificate, which may change. So both sides are reduced
  * to "marks", hashes of names and domains, and an offer is its signer's own if they share one. */
@@ -14,7 +15,17 @@ enum fc_offer_origin { FC_OFFER_UNATTRIBUTED, FC_OFFER_OWN, FC_OFFER_COPY };
 
 const char *fc_offer_origin_name(enum fc_offer_origin origin); /* "own", "copy" or NULL */
 
+/* A member's identifier in documents is this prefix and its id in hexadecimal. */
+#define FC_MEMBER_IDENTIFIER_PREFIX "urn:fedcat:participant:"
+enum { FC_MEMBER_IDENTIFIER_BYTES = sizeof FC_MEMBER_IDENTIFIER_PREFIX + 64 };
+const char *fc_member_identifier(const struct fc_hash *member,
+                                 char out[FC_MEMBER_IDENTIFIER_BYTES]);
+bool fc_is_member_identifier(const char *text); /* accepts NULL */
+
 enum { FC_ORIGIN_MARKS_MAX = 32 };
+
+/* Names that differ only in case or accents have the same mark. */
+uint64_t fc_origin_mark_of_name(struct fc_span name);
 
 /* The mark of a size, or of an offer from a price list. No signer has it. A copy with this mark
  * does not take its signer's country, which says nothing about a cloud abroad. */
@@ -35,8 +46,14 @@ void fc_origin_marks_to_text(const struct fc_origin_marks *marks, char out[FC_OR
 void fc_origin_marks_from_text(const char *text, struct fc_origin_marks *out);
 
 /* `name` and `url` are those in the signer's certificate. */
-void fc_origin_marks_of_signer(struct fc_span name, struct fc_span url,
+void fc_origin_marks_of_signer(const struct fc_hash *id, struct fc_span name, struct fc_span url,
                                struct fc_origin_marks *out);
+
+void fc_origin_marks_add_former_name(struct fc_origin_marks *signer, struct fc_span name);
+
+/* Whether the signer, which is now called `signer_name`, once had this other name. */
+bool fc_origin_is_former_name(const struct fc_origin_marks *signer, struct fc_span signer_name,
+                              struct fc_span name);
 
 /* Adds a domain or DID that the governors have recorded for the signer. */
 void fc_origin_marks_add_identity(struct fc_origin_marks *signer, struct fc_span value);
@@ -52,7 +69,7 @@ bool fc_origin_is_listed_copy(const struct fc_origin_marks *offer,
 void fc_provenance_pack(struct fc_buf *out, struct fc_span signer_name,
                         const struct fc_origin_marks *signer, struct fc_span list_entry);
 
-/* Sets `document->about.provenance` from that. */
+/* Sets `document->about.provenance` from that. A renamed signer gets its new name. */
 void fc_provenance_describe(struct fc_document *document, struct fc_span packed);
 
 struct fc_provenance {

@@ -34,7 +34,8 @@ static inline void fc_run_signer_marks(const struct fc_search_run *run,
                                        const struct fc_certificate *signer,
                                        struct fc_origin_marks *out)
 {
-    fc_identities_signer_marks(&fc_run_public(run)->memory->identities, signer, out);
+    fc_identities_signer_marks(&fc_run_public(run)->memory->identities, run->replica->ledger,
+                               signer, out);
 }
 
 /* The joint number of a part's document. */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/search/read/joint_search.h"
+#include "store/search/read/renamed.h"
 #include "store/util/sorted.h"
 
 struct fc_members {
@@ -162,7 +163,8 @@ static enum fc_err member_docs(struct fc_search_run *run, const void *ctx, struc
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     static const uint8_t nobody = FC_TERM_NOBODY;
-    if (!run->nobodys) {
+    err = fc_run_former_name_docs(run, &who.id, docs);
+    if (err == FC_OK && !run->nobodys) {
         run->nobodys = fc_docs_create();
         err = run->nobodys ? fc_run_item(run, FC_TIER_PROVIDER, fc_span(&nobody, 1), run->nobodys)
                            : FC_E_NOMEM;

@@ -7,6 +7,7 @@
  * argument is true for a warning. An error sets `reading->failed`, and affects only this offer.
  * `reading->merged.index` is the offer's first row. */
 
+#include "node/formats/sheet/rows/member_identifier.h"
 #include "node/formats/sheet/rows/offer_cells.h"
 #include "node/formats/sheet/rows/offer_fields.h"
 #include "node/formats/sheet/rows/retitled.h"
@@ -40,11 +41,13 @@ static void patch_entry(struct fc_sheet_reading *reading)
         model->subject->first,
         fc_sheet_predicate(model->subject, &fc_sheet_fields[FC_COL_TITLE].property));
     bool needs_title = reading->is_new || old_title;
+    const char *old_publisher = fc_sheet_publisher_name(model);
 
     fc_sheet_patch_fields(reading);
     fc_sheet_patch_files(reading);
     if (reading->failed)
         return;
+    fc_sheet_update_member_identifier(reading, old_publisher);
 
     if (old_title && model->origin != FC_ORIGIN_READ_ONLY)
         fc_sheet_check_retitled(reading, old_title);

@@ -1,5 +1,6 @@
 #include "store/derived/offers/issuers/identities.h"
 
+#include "store/core/ledger/former_names.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/text/words.h"
@@ -129,10 +130,11 @@ const struct fc_hash *fc_identities_owner_of_iri(const struct fc_identities *ide
 }
 
 void fc_identities_signer_marks(const struct fc_identities *identities,
-                                const struct fc_certificate *signer, struct fc_origin_marks *out)
+                                const struct fc_ledger *ledger, const struct fc_certificate *signer,
+                                struct fc_origin_marks *out)
 {
     const struct fc_member_identity *identity = fc_identities_of(identities, &signer->participant);
-    fc_origin_marks_of_signer(signer->name, signer->url, out);
+    fc_origin_marks_of_signer(&signer->participant, signer->name, signer->url, out);
     for (int kind = FC_IDENTITY_DOMAIN; identity && kind <= FC_IDENTITY_DID; kind++) {
         for (uint32_t i = 0; i < identity->values[kind].count; i++) {
             const struct fc_span value = fc_span_str(identity->values[kind].items[i]);
@@ -140,6 +142,10 @@ void fc_identities_signer_marks(const struct fc_identities *identities,
                 fc_origin_marks_add_identity(out, value);
         }
     }
+    struct fc_span name;
+    size_t cursor = 0;
+    while (fc_ledger_next_former_name(ledger, &signer->participant, &cursor, &name))
+        fc_origin_marks_add_former_name(out, name);
 }
 
 /* -- the format -------------------------------------------------------------------------------- */

@@ -81,6 +81,7 @@ const struct fc_hash *fc_identities_owner_of_iri(const struct fc_identities *ide
 
 /* Computes the marks by which a member's own offers are known (origin.h). */
 void fc_identities_signer_marks(const struct fc_identities *identities,
-                                const struct fc_certificate *signer, struct fc_origin_marks *out);
+                                const struct fc_ledger *ledger, const struct fc_certificate *signer,
+                                struct fc_origin_marks *out);
 
 #endif
