@@ -179,6 +179,14 @@ void fc_desc_remap_nodes(struct fc_describer *describer);
 /* Adds to a node the objects of its sections: nested nodes whose members count as its own. */
 void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node *node);
 
+/* Adds the objects of the `others` to those of `node`. */
+void fc_desc_absorb_nodes(struct fc_describer *describer, struct fc_desc_node *node,
+                          struct fc_desc_node *const *others, uint32_t count);
+
+/* Makes all mentions of one company lead to one node, which has all their statements
+ * (companies.c). */
+void fc_desc_merge_companies(struct fc_describer *describer);
+
 static inline bool fc_desc_has(const struct fc_desc_node *node, enum fc_property property)
 {
     return node && (node->properties[property / 64] >> (property % 64) & 1);

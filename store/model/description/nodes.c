@@ -391,3 +391,20 @@ void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node 
     node->objects = (struct fc_desc_objects){list.items, list.count};
     sort_objects(describer, node->objects);
 }
+
+void fc_desc_absorb_nodes(struct fc_describer *describer, struct fc_desc_node *node,
+                          struct fc_desc_node *const *others, uint32_t count)
+{
+    struct fc_desc_list list = {0};
+    describer->visit_mark++;
+    for (uint32_t i = 0; i < count; i++) {
+        if (others[i] == node || others[i]->visit_mark == describer->visit_mark)
+            continue;
+        move_objects(describer, &list, node, others[i], 0);
+    }
+    if (list.count == 0)
+        return;
+    move_objects(describer, &list, node, node, 0);
+    node->objects = (struct fc_desc_objects){list.items, list.count};
+    sort_objects(describer, node->objects);
+}

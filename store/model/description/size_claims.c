@@ -3,7 +3,9 @@
 #include <stdlib.h>
 
 #include "store/util/crypto.h"
+#include "store/util/limits.h"
 #include "store/util/sorted.h"
+#include "store/util/text/words.h"
 
 enum claim_kind { PROVIDER, PARTY, SITE, LAW, LEFTOVER, CATEGORY, BROADER_CATEGORY };
 
@@ -24,6 +26,14 @@ static void add_claim(struct fc_buf *claims, enum claim_kind kind, const char *t
     fc_buf_append(claims, &claim, sizeof claim);
 }
 
+/* Companies are compared as companies.c merges them. */
+static void add_company(struct fc_buf *claims, enum claim_kind kind, const char *name)
+{
+    char folded[FC_TEXT_BYTES_MAX + 1];
+    folded[fc_fold(fc_span_str(name ? name : ""), folded, sizeof folded - 1)] = '\0';
+    add_claim(claims, kind, folded);
+}
+
 static void add_claims(struct fc_buf *claims, enum claim_kind kind, struct fc_desc_strings texts)
 {
     for (uint32_t i = 0; i < texts.count; i++)
@@ -37,14 +47,14 @@ static void list_claims(const struct fc_description *about, struct fc_buf *claim
         if (provider->iri)
             add_claim(claims, PROVIDER, provider->iri);
         for (uint32_t k = 0; k < provider->names.count; k++)
-            add_claim(claims, PROVIDER, provider->names.items[k].text);
+            add_company(claims, PROVIDER, provider->names.items[k].text);
     }
     for (uint32_t i = 0; i < about->jurisdictions.count; i++) {
         const struct fc_desc_jurisdiction *each = &about->jurisdictions.items[i];
         add_claim(claims, LAW, each->country);
         if (each->party || each->role == FC_JURISDICTION_PARENT ||
             each->role == FC_JURISDICTION_SUBCONTRACTOR)
-            add_claim(claims, PARTY, each->party);
+            add_company(claims, PARTY, each->party);
     }
     add_claims(claims, LAW, about->jurisdiction_only);
     add_claims(claims, SITE, about->hosting);

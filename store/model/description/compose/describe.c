@@ -353,6 +353,7 @@ void fc_describe(struct fc_describer *describer)
         fc_describe_links(describer);
     if (describer->subject) { /* following links clears it if memory runs out */
         fc_desc_merge_sections(describer, describer->subject);
+        fc_desc_merge_companies(describer);
         const char *source_language = translated_from(describer);
         fc_describe_agents(describer);
         describe_texts(describer);

@@ -1,0 +1,139 @@
+/* Merges what an entry states about one company in several places.
+ *
+ * A size may repeat the name of its service's provider, and a document may name a company both as
+ * its publisher and as its provider. Each mention is a node of its own, and only one of them may
+ * have the company's address or parents. The later steps read one node for each company, so their
+ * result would depend on which.
+ *
+ * Only companies in the same role are merged. A parent may well have its subsidiary's name. */
+#include <stdlib.h>
+
+#include "store/model/description/describer.h"
+#include "store/model/description/origin.h"
+
+enum { CHAIN_HOPS_MAX = 6 }; /* of parents and subcontractors, as in jurisdictions.c */
+
+struct mention {
+    struct fc_desc_object *object;
+    struct fc_desc_node *node; /* NULL if it is only a name */
+    const char *iri;           /* or NULL */
+    uint64_t name;             /* its mark; 0 if it has none */
+};
+
+static struct mention mention_of(struct fc_describer *describer, struct fc_desc_object *object)
+{
+    struct mention mention = {.object = object, .node = fc_desc_node_of(describer, object)};
+    const bool was_used = object->is_used;
+    mention.iri = fc_desc_iri(describer, object);
+    object->is_used = was_used;
+    if (mention.node) {
+        const struct fc_desc_texts names = fc_desc_names(describer, mention.node);
+        if (names.count > 0)
+            mention.name = fc_origin_mark_of_name(fc_span_str(names.items[0].text));
+    } else if (object->text && !mention.iri) {
+        mention.name = fc_origin_mark_of_name(fc_span_str(object->text));
+    }
+    return mention;
+}
+
+static bool is_anonymous(const struct mention *mention)
+{
+    return mention->name == 0 && !mention->iri;
+}
+
+/* Orders by name. Of one company's mentions, a node with an IRI comes first, and a mere name last.
+ */
+static int compare_mentions(const void *a, const void *b)
+{
+    const struct mention *left = a;
+    const struct mention *right = b;
+    if (left->name != right->name)
+        return left->name < right->name ? -1 : 1;
+    if (!left->node != !right->node)
+        return left->node ? -1 : 1;
+    if (!left->iri != !right->iri)
+        return left->iri ? -1 : 1;
+    const int order = fc_desc_compare(left->iri, right->iri);
+    if (order != 0)
+        return order;
+    return (left->object > right->object) - (left->object < right->object);
+}
+
+/* Makes all these mentions lead to the node of the first, which gets the others' statements. */
+static void merge(struct fc_describer *describer, const struct mention *mentions, size_t count)
+{
+    struct fc_desc_node *company = mentions[0].node;
+    struct fc_desc_list others = {0};
+    if (!company || count < 2)
+        return;
+    for (size_t i = 1; i < count; i++) {
+        if (mentions[i].node)
+            fc_desc_append(describer, &others, (const void *)&mentions[i].node,
+                           sizeof(struct fc_desc_node *));
+        mentions[i].object->node = company;
+        mentions[i].object->text = NULL;
+    }
+    fc_desc_absorb_nodes(describer, company, (struct fc_desc_node **)others.items, others.count);
+}
+
+/* A size's row that repeats only the registered office states it of a company without a name. That
+ * is the provider that the size inherits, if there is only one. */
+static void name_anonymous(struct mention *mentions, size_t count)
+{
+    uint64_t name = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (is_anonymous(&mentions[i]))
+            continue;
+        if (mentions[i].name == 0 || (name != 0 && mentions[i].name != name))
+            return;
+        name = mentions[i].name;
+    }
+    for (size_t i = 0; i < count; i++)
+        mentions[i].name = name;
+}
+
+/* Merges the companies that `holder` links by these properties, and then those that they link. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
+static void merge_in_role(struct fc_describer *describer, const struct fc_desc_node *holder,
+                          const enum fc_property *properties, unsigned hops)
+{
+    const bool are_providers = properties[0] == FC_PROP_PROVIDER;
+    struct fc_desc_list list = {0};
+    for (; *properties; properties++) {
+        const struct fc_desc_objects objects = fc_desc_objects_of(describer, holder, *properties);
+        for (uint32_t i = 0; i < objects.count; i++) {
+            const struct mention mention = mention_of(describer, &objects.items[i]);
+            /* An offer may have its provider's id, and is no company all the same. */
+            if (!mention.node || !mention.node->is_subject)
+                fc_desc_append(describer, &list, &mention, sizeof mention);
+        }
+    }
+    struct mention *mentions = list.items;
+    if (are_providers && describer->result->has_inherited)
+        name_anonymous(mentions, list.count);
+    if (list.count > 1)
+        qsort(mentions, list.count, sizeof *mentions, compare_mentions);
+
+    for (size_t first = 0, end = 0; first < list.count; first = end) {
+        end = first + 1;
+        while (end < list.count && mentions[first].name != 0 &&
+               mentions[end].name == mentions[first].name)
+            end++;
+        merge(describer, mentions + first, end - first);
+        if (mentions[first].node && hops > 0) {
+            merge_in_role(describer, mentions[first].node, FC_PROPS(FC_PROP_PARENT), hops - 1);
+            merge_in_role(describer, mentions[first].node, FC_PROPS(FC_PROP_SUBCONTRACTOR),
+                          hops - 1);
+        }
+    }
+}
+
+void fc_desc_merge_companies(struct fc_describer *describer)
+{
+    /* Only services are filtered by their companies' countries, and most entries are datasets. */
+    if (strcmp(describer->result->kind, "service") != 0)
+        return;
+    const struct fc_desc_node *offer = describer->subject;
+    merge_in_role(describer, offer, FC_PROPS(FC_PROP_PROVIDER, FC_PROP_PUBLISHER), CHAIN_HOPS_MAX);
+    merge_in_role(describer, offer, FC_PROPS(FC_PROP_SUBCONTRACTOR), CHAIN_HOPS_MAX);
+}
