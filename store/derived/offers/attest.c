@@ -6,6 +6,7 @@
 
 #include "store/derived/offers/label.h"
 #include "store/derived/offers/standing.h"
+#include "store/derived/offers/tables/withdrawn_claims.h"
 #include "store/util/sorted.h"
 
 enum { CARRIER_BYTES_MAX = 32 * 1024 * 1024 }; /* the most evidence to read under one name */
@@ -207,8 +208,15 @@ static bool is_same_claim(const struct fc_attestation *a, const struct fc_attest
            a->scheme && b->scheme && strcmp(family_of(a->scheme), family_of(b->scheme)) == 0;
 }
 
+static bool is_same_row(const struct fc_attestation *a, const struct fc_attestation *b)
+{
+    return a->kind == b->kind && fc_hash_eq(&a->participant, &b->participant) &&
+           compare_texts(a->key, b->key) == 0;
+}
+
 /* What an issuer says about the size itself goes before what it says about the service, also if it
- * has withdrawn that. Rows that name only the provider have been found for the size already. */
+ * has withdrawn that. Rows that name only the provider have been found for the size already, unless
+ * it names another. It then still inherits the service's claims, and so their withdrawals. */
 static enum fc_err add_inherited(struct fc_attester *attester)
 {
     const size_t own_count = attester->found.len / sizeof(struct fc_attestation);
@@ -220,8 +228,11 @@ static enum fc_err add_inherited(struct fc_attester *attester)
             (const struct fc_attestation *)(void *)attester->found.data;
         struct fc_attestation attestation = inherited.items[i];
         bool is_superseded = attestation.kind == FC_ATTESTATION_PROVIDER;
+        if (attester->differs_from_service)
+            is_superseded = !fc_attestation_is_withdrawal(&attestation);
         for (size_t k = 0; k < own_count && !is_superseded; k++)
-            is_superseded = is_same_claim(&own[k], &attestation);
+            is_superseded =
+                is_same_claim(&own[k], &attestation) || is_same_row(&own[k], &attestation);
         attestation.caveats |= 1U << FC_CAVEAT_VIA_SERVICE;
         if (!is_superseded)
             fc_buf_append(&attester->found, &attestation, sizeof attestation);
@@ -237,7 +248,16 @@ enum fc_err fc_attest_offer(struct fc_attester *attester)
     if (err == FC_OK)
         err = pack_attestations(&attester->found, &attester->job->attestations);
     fc_buf_finish(&attester->found);
-    return err;
+
+    struct fc_attestations kept;
+    if (err == FC_OK)
+        err = fc_attestations_unpack(fc_buf_span(&attester->job->attestations), attester->arena,
+                                     &kept);
+    if (err != FC_OK)
+        return err;
+    fc_withdrawn_claims_pack(attester->document->about.certificates, kept,
+                             &attester->job->withdrawn_claims);
+    return fc_buf_check(&attester->job->withdrawn_claims);
 }
 
 enum fc_err fc_attest_as_unknown(struct fc_offer_job *job, struct fc_arena *arena)

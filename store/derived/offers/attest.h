@@ -25,10 +25,12 @@ struct fc_attester {
     const struct fc_document *document;
     struct fc_arena *arena;
     struct fc_span inherited; /* for a size: the packed attestations of its service; may be empty */
-    struct fc_buf found;      /* an array of struct fc_attestation */
+    bool differs_from_service; /* so the size inherits only what has been withdrawn */
+    struct fc_buf found;       /* an array of struct fc_attestation */
 };
 
-/* Finds the offer's attestations, and packs them into `job->attestations`. Also records in
+/* Finds the offer's attestations, and packs them into `job->attestations`, and the claims that they
+ * contradict into `job->withdrawn_claims`. Also records in
  * `job->watched` what they depend on, so that the job is repeated when any of that changes. */
 FC_MUST_USE enum fc_err fc_attest_offer(struct fc_attester *attester);
 

@@ -41,6 +41,15 @@ static void set_problem(struct label_check *check, enum fc_attestation_problem p
     }
 }
 
+/* A withdrawal goes before the problems that the offer's provider can cause by editing it. */
+static void set_withdrawn(struct label_check *check, enum fc_attestation_problem problem,
+                          const char *list)
+{
+    if (check->result.problem == FC_PROBLEM_OFFER_CHANGED)
+        check->result.problem = FC_PROBLEM_NONE;
+    set_problem(check, problem, list);
+}
+
 static const char *credential_id(const struct fc_attester *attester)
 {
     const struct fc_stmt_node *credential = attester->document->about.credential;
@@ -209,8 +218,8 @@ static enum fc_err check_status(struct label_check *check, const struct fc_label
     if (err != FC_OK || status->index / 8 >= bits.len)
         set_problem(check, FC_PROBLEM_LIST_MISSING, status->list);
     else if (fc_trust_list_bit(bits, status->index))
-        set_problem(check, status->suspension ? FC_PROBLEM_SUSPENDED : FC_PROBLEM_REVOKED,
-                    status->list);
+        set_withdrawn(check, status->suspension ? FC_PROBLEM_SUSPENDED : FC_PROBLEM_REVOKED,
+                      status->list);
     else
         fc_offer_job_watch(check->attester->job, fc_offer_name_of_bit(name, status->index));
 

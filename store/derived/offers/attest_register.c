@@ -5,9 +5,12 @@
  * own feed, the "carrier". The row's holder is the participant that it says is certified.
  * `attester->stored` is the offer's entry. fc_offer_job_watch records what the result depends on,
  * so that the check is repeated when that changes. */
+#include "store/core/ledger/former_names.h"
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/linked_digest.h"
 #include "store/derived/offers/row_source.h"
+#include "store/model/description/origin.h"
+#include "store/model/description/sheet_keys.h"
 #include "store/util/text/words.h"
 
 static bool folded_names_equal(struct fc_span a, struct fc_span b)
@@ -25,11 +28,28 @@ static bool iri_belongs_to_holder(const struct fc_attester *attester,
                    fc_offer_run_speaks_for(attester->run, holder, iri));
 }
 
+static bool is_name_of_holder(const struct fc_attester *attester,
+                              const struct fc_certificate *holder, struct fc_span name)
+{
+    const struct fc_ledger *ledger = attester->run->layers[0].replica->ledger;
+    struct fc_span own = holder->name;
+    size_t cursor = 0;
+    do {
+        if (folded_names_equal(own, name))
+            return true;
+    } while (fc_ledger_next_former_name(ledger, &holder->participant, &cursor, &own));
+    return false;
+}
+
 static bool agent_is_holder(const struct fc_attester *attester, const struct fc_certificate *holder,
                             const struct fc_desc_agent *agent)
 {
+    char identifier[FC_MEMBER_IDENTIFIER_BYTES];
+    if (agent->member &&
+        strcmp(agent->member, fc_member_identifier(&holder->participant, identifier)) == 0)
+        return true;
     for (uint32_t i = 0; i < agent->names.count; i++)
-        if (folded_names_equal(holder->name, fc_span_str(agent->names.items[i].text)))
+        if (is_name_of_holder(attester, holder, fc_span_str(agent->names.items[i].text)))
             return true;
     return iri_belongs_to_holder(attester, holder, agent->iri);
 }
@@ -51,6 +71,22 @@ static bool is_own_offer(const struct fc_attester *attester, bool is_named)
     return is_named || providers.count > 0 ||
            iri_belongs_to_holder(attester, holder, attester->document->issuer) ||
            iri_belongs_to_holder(attester, holder, attester->stored->key);
+}
+
+/* Whether the holder has made the entry itself, whichever provider it names. A copy keeps the key
+ * and the issuer that it has at its source, unless it is made from a price list. */
+static bool is_made_by_holder(const struct fc_attester *attester)
+{
+    const struct fc_stored_entry *stored = attester->stored;
+    const struct fc_certificate *holder =
+        fc_offer_run_watch_member(attester->run, attester->job, &stored->participant);
+    char base[FC_SHEET_BASE_BYTES];
+    if (!holder || attester->document->about.list)
+        return false;
+    return fc_span_begins(fc_span_str(stored->key),
+                          fc_span_str(fc_sheet_key_base(&stored->participant, base))) ||
+           iri_belongs_to_holder(attester, holder, stored->key) ||
+           iri_belongs_to_holder(attester, holder, attester->document->issuer);
 }
 
 static const struct fc_register_offer *find_offer(const struct fc_register_row *row,
@@ -96,16 +132,19 @@ static enum fc_err add_attestations(struct fc_attester *attester, const struct f
     const bool is_titled = !listed && row->list && has_title(attester->document, row->service);
     /* Without a document, it is the participant itself that is being attested. */
     const bool is_own = !attester->document || is_own_offer(attester, listed || is_titled);
-    if (is_own && (row->list || row->offer_count == 0))
+    /* Naming another provider costs an offer its attestation, but does not undo a withdrawal. */
+    const bool is_withdrawal = fc_attestation_is_withdrawal(&result);
+    const bool concerns = is_own || (is_withdrawal && (listed || is_made_by_holder(attester)));
+    if (concerns && (row->list || row->offer_count == 0))
         fc_buf_append(&attester->found, &result, sizeof result);
-    if (!listed && !(is_titled && is_own))
+    if (!listed && !(is_titled && concerns))
         return FC_OK;
 
     const enum fc_err err = listed ? check_for_edits(attester, listed, &result) : FC_OK;
     result.kind = FC_ATTESTATION_REGISTER;
     if (is_titled)
         result.caveats |= 1U << FC_CAVEAT_MATCHED_BY_NAME;
-    if (!is_own)
+    if (!concerns)
         result.problem = FC_PROBLEM_OTHER_PROVIDER;
     fc_buf_append(&attester->found, &result, sizeof result);
     return err;

@@ -210,8 +210,7 @@ static enum fc_err assemble_and_attest(struct fc_offer_run *run, struct fc_offer
     struct fc_attester attester = {
         .run = run, .job = job, .stored = stored, .document = &document, .arena = arena};
     if (err == FC_OK)
-        err = fc_variant_service_attestations(run, job, &stored->participant, &document.about,
-                                              &attester.inherited);
+        err = fc_variant_inherit(&attester);
     if (err == FC_OK && can_be_attested(&document))
         err = fc_attest_offer(&attester);
     fc_document_finish(&document);

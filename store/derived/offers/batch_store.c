@@ -13,6 +13,7 @@
 #include "store/derived/offers/evidence.h"
 #include "store/derived/offers/kept_lists.h"
 #include "store/derived/offers/tables/periods.h"
+#include "store/derived/offers/tables/withdrawn_claims.h"
 #include "store/index/postings/supplements.h"
 
 enum {
@@ -114,6 +115,11 @@ static enum fc_err write_attestations(struct writer *writer, const struct fc_off
         err = write_periods(writer, job->doc, before, true); /* delete the old ones */
     if (err == FC_OK)
         err = write_periods(writer, doc, packed, false); /* add the new ones */
+    /* A document's claims never change under one number, so these change only here. */
+    if (before.len > 0)
+        fc_withdrawn_claims_write(&writer->pages, job->doc, (struct fc_span){0});
+    if (job->withdrawn_claims.len > 0)
+        fc_withdrawn_claims_write(&writer->pages, doc, fc_buf_span(&job->withdrawn_claims));
     if (err == FC_OK && doc != job->doc)
         err = fc_index_row_del(index, &key);
     if (err != FC_OK)

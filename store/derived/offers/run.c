@@ -98,6 +98,7 @@ void fc_offer_job_finish(struct fc_offer_job *job)
     fc_buf_finish(&job->watched);
     fc_buf_finish(&job->supplement);
     fc_buf_finish(&job->attestations);
+    fc_buf_finish(&job->withdrawn_claims);
     fc_buf_finish(&job->evidence);
     fc_buf_finish(&job->kept_lists);
 }

@@ -76,6 +76,7 @@ struct fc_offer_job {
     struct fc_buf watched; /* fc_offer_name_hash values: of its own key, then what it looked up */
     struct fc_buf supplement;          /* the linked entries, packed by fc_supplement_append */
     struct fc_buf attestations;        /* packed by fc_attestation_pack */
+    struct fc_buf withdrawn_claims;    /* packed by fc_withdrawn_claims_pack */
     struct fc_buf evidence;            /* packed by fc_evidence_append */
     struct fc_buf kept_lists;          /* status lists of which the replica is to keep a copy */
     bool reassembled;                  /* the supplement differs from the stored one */

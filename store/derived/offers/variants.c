@@ -1,7 +1,6 @@
 #include "store/derived/offers/variants.h"
 
 #include "store/derived/offers/assembly.h"
-#include "store/derived/offers/attest.h"
 #include "store/model/description/size_claims.h"
 
 /* What a run keeps of a service, for all its sizes. */
@@ -54,12 +53,12 @@ static enum fc_err add_service(struct fc_offer_run *run, const struct fc_hash *p
                : err;
 }
 
-enum fc_err fc_variant_service_attestations(struct fc_offer_run *run, struct fc_offer_job *job,
-                                            const struct fc_hash *participant,
-                                            const struct fc_description *size, struct fc_span *out)
+enum fc_err fc_variant_inherit(struct fc_attester *attester)
 {
+    struct fc_offer_run *run = attester->run;
+    const struct fc_hash *participant = &attester->stored->participant;
+    const struct fc_description *size = &attester->document->about;
     const char *addition = NULL;
-    *out = (struct fc_span){0};
     if (!size->has_inherited)
         return FC_OK;
     const struct fc_hash hash =
@@ -72,10 +71,10 @@ enum fc_err fc_variant_service_attestations(struct fc_offer_run *run, struct fc_
     const struct service *service = fc_hash_map_get(&run->services, key);
     if (!service)
         return err == FC_OK ? FC_E_NOMEM : err;
-    fc_buf_append(&job->watched, service->watched.data, service->watched.len);
+    fc_buf_append(&attester->job->watched, service->watched.data, service->watched.len);
     if (service->attestations.len > 0)
         err = fc_size_addition(service->claims, size, &addition);
-    if (err == FC_OK && !addition)
-        *out = service->attestations;
+    attester->inherited = service->attestations;
+    attester->differs_from_service = addition != NULL;
     return err;
 }

@@ -4,15 +4,12 @@
 #ifndef FC_STORE_DERIVED_OFFERS_VARIANTS_H
 #define FC_STORE_DERIVED_OFFERS_VARIANTS_H
 
-#include "store/derived/offers/run.h"
+#include "store/derived/offers/attest.h"
 
-/* Sets `*out` to the packed attestations of the size's service, which live as long as the run. They
- * are empty if the size adds a provider, party, country, leftover or unrelated category to that
- * service. What they depend on is recorded in `job`. */
-FC_MUST_USE enum fc_err fc_variant_service_attestations(struct fc_offer_run *run,
-                                                        struct fc_offer_job *job,
-                                                        const struct fc_hash *participant,
-                                                        const struct fc_description *size,
-                                                        struct fc_span *out);
+/* If the attester's offer is a size, sets `inherited` to the packed attestations of its service,
+ * which live as long as the run. Sets `differs_from_service` if the size adds a provider, party,
+ * country, leftover or unrelated category. What they depend on is recorded in the attester's job.
+ */
+FC_MUST_USE enum fc_err fc_variant_inherit(struct fc_attester *attester);
 
 #endif

@@ -93,8 +93,9 @@ void fc_attestation_next_change(const struct fc_attestation *attestation, uint64
             *next_change_ms = times[i];
 }
 
-static bool is_withdrawal(enum fc_attestation_problem problem)
+bool fc_attestation_is_withdrawal(const struct fc_attestation *attestation)
 {
+    const enum fc_attestation_problem problem = attestation->problem;
     return problem == FC_PROBLEM_WITHDRAWN || problem == FC_PROBLEM_ABSENT ||
            problem == FC_PROBLEM_REVOKED || problem == FC_PROBLEM_SUSPENDED;
 }
@@ -117,7 +118,7 @@ const struct fc_attestation *fc_attestations_find_withdrawal(struct fc_attestati
             is_provider_certified = true;
         }
         /* A row about the provider says nothing of this offer if it names a service. */
-        if (is_withdrawal(item->problem) &&
+        if (fc_attestation_is_withdrawal(item) &&
             (confirms || fc_scheme_satisfies(claimed, item->scheme)) &&
             (!is_about_provider || (!found && !item->service)))
             found = item;

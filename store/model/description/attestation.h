@@ -132,6 +132,9 @@ enum fc_attestation_state fc_attestation_state(const struct fc_attestation *atte
 uint64_t fc_attestation_start_ms(const struct fc_attestation *attestation);
 uint64_t fc_attestation_end_ms(const struct fc_attestation *attestation); /* 0: it has no end */
 
+/* Whether its issuer has taken it back: withdrawn, revoked, suspended or no longer listed. */
+bool fc_attestation_is_withdrawal(const struct fc_attestation *attestation);
+
 /* Whether it is a mirror's, and that copy is too old to count. */
 bool fc_attestation_is_stale(const struct fc_attestation *attestation, uint64_t now_ms);
 

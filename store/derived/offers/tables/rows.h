@@ -13,6 +13,7 @@
  * 'e' name, digest, document -> one piece of that evidence (evidence.h)
  * 'r' document -> its attestations
  * 'a' list, scheme, 0, page -> for a group of documents, when they are attested (periods.h)
+ * 'd' page -> for a group of documents, their claims that are withdrawn (withdrawn_claims.h)
  * 'n' serial -> the documents whose linked statements or attestations one batch changed
  * 's' -> struct fc_offer_counters */
 #ifndef FC_STORE_DERIVED_OFFERS_TABLES_ROWS_H
@@ -29,6 +30,7 @@ enum fc_offer_row {
     FC_OFFER_ROW_EVIDENCE = 'e',
     FC_OFFER_ROW_ATTESTATIONS = 'r',
     FC_OFFER_ROW_PERIODS = 'a',
+    FC_OFFER_ROW_WITHDRAWN = 'd',
     FC_OFFER_ROW_CHANGES = 'n',
     FC_OFFER_ROW_COUNTERS = 's',
 };
@@ -63,6 +65,8 @@ FC_MUST_USE enum fc_err fc_offer_counters_put(struct fc_index *index,
 enum fc_offer_set {
     FC_OFFERS_VISIBLE, /* visible at the last batch */
     FC_OFFERS_ACTIVE,  /* visible and active at the last batch */
+    FC_OFFERS_ENDED,   /* the same for these two statuses; the other visible ones were deprecated */
+    FC_OFFERS_REVOKED,
     FC_OFFERS_TRACKED, /* have stored results of a job */
     FC_OFFERS_DUE,     /* need a job */
     FC_OFFERS_URGENT,  /* due because an attestation began or ended */
