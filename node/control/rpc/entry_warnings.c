@@ -58,8 +58,10 @@ uint32_t fc_warnings_of_entry(struct fc_replica *replica, const struct fc_hash *
     return warnings;
 }
 
-uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,
-                                 const char *valid_until, uint64_t now_ms)
+/* The warnings from the document's own lifecycle and period of validity. Each string may be NULL.
+ */
+static uint32_t warnings_of_document(const char *lifecycle, const char *valid_from,
+                                     const char *valid_until, uint64_t now_ms)
 {
     const enum fc_desc_validity validity = fc_desc_period_state(valid_from, valid_until, now_ms);
     return bit_named(lifecycle) | bit_if(validity == FC_VALIDITY_EXPIRED, FC_WARNING_EXPIRED) |
@@ -68,8 +70,9 @@ uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,
 
 uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms)
 {
-    return fc_warnings_of_document(about->lifecycle ? about->lifecycle->code : NULL,
-                                   about->valid_from, about->valid_until, now_ms);
+    return bit_named(fc_service_status_warning(about->service_status)) |
+           warnings_of_document(about->lifecycle ? about->lifecycle->code : NULL, about->valid_from,
+                                about->valid_until, now_ms);
 }
 
 uint32_t fc_warnings_of_hit(struct fc_replica *replica, const struct fc_query_hit *hit,
@@ -77,9 +80,10 @@ uint32_t fc_warnings_of_hit(struct fc_replica *replica, const struct fc_query_hi
 {
     return fc_warnings_of_entry(replica, &hit->participant, &hit->key_hash, hit->status,
                                 hit->content, false) |
-           fc_warnings_of_document(fc_card_first(hit->card, FC_CARD_LIFECYCLE),
-                                   fc_card_first(hit->card, FC_CARD_VALID_FROM),
-                                   fc_card_first(hit->card, FC_CARD_VALID_UNTIL), now_ms);
+           bit_named(fc_card_first(hit->card, FC_CARD_SERVICE_WARNING)) |
+           warnings_of_document(fc_card_first(hit->card, FC_CARD_LIFECYCLE),
+                                fc_card_first(hit->card, FC_CARD_VALID_FROM),
+                                fc_card_first(hit->card, FC_CARD_VALID_UNTIL), now_ms);
 }
 
 /* A credential's `standing` is what its issuer's status lists say about it. */

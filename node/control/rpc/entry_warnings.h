@@ -62,9 +62,7 @@ uint32_t fc_warnings_of_entry(struct fc_replica *replica, const struct fc_hash *
                               const struct fc_hash *key_hash, enum fc_status status,
                               enum fc_content_state content, bool hidden);
 
-/* Warnings from the document's own lifecycle and period of validity. Each string may be NULL. */
-uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,
-                                 const char *valid_until, uint64_t now_ms);
+/* Warnings from the document's lifecycle and period of validity, and from its service's status. */
 uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms);
 
 /* The warnings of a search hit's entry and document. */

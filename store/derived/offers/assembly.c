@@ -32,6 +32,19 @@ struct search {
     struct fc_arena scratch;
 };
 
+enum fc_service_status fc_assembly_status_of(const struct fc_entry *entry)
+{
+    if (entry->state == FC_CONTENT_REFUSED)
+        return FC_SERVICE_TAKEN_DOWN;
+    if (entry->status == FC_STATUS_DEPRECATED)
+        return FC_SERVICE_DEPRECATED;
+    if (entry->status == FC_STATUS_ENDED)
+        return FC_SERVICE_ENDED;
+    if (entry->status == FC_STATUS_REVOKED)
+        return FC_SERVICE_REVOKED;
+    return FC_SERVICE_ACTIVE;
+}
+
 /* Returns the node that describes the IRI in an entry, or NULL. A DID document or a label may have
  * a company's identifier, but does not describe the company. */
 static const struct fc_stmt_node *find_node_for_iri(const struct fc_document *document,
@@ -55,11 +68,12 @@ static struct fc_span copy_to_arena(struct fc_offer_run *run, struct fc_span byt
     return copy ? fc_span(copy, bytes.len) : (struct fc_span){0};
 }
 
-/* An entry that may be the target of a link. A supporting entry only adds a detail to its subject,
- * such as a company's registration number. */
+/* An entry that may be the target of a link. Two kinds are a last resort: a supporting entry, which
+ * only adds a detail to its subject, and a service that is not active, which may have a successor.
+ */
 struct candidate {
     struct target target;
-    bool is_supporting;
+    bool is_last_resort;
 };
 
 /* Parses an entry, and packs its statements about the IRI into `out`. Returns FC_E_MISSING if it
@@ -88,7 +102,7 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
             copy_to_arena(search->run, fc_span_str(document.issuer ? document.issuer : ""), &err);
         if (search->is_service && document.name)
             entry->name = copy_to_arena(search->run, fc_span_str(document.name), &err);
-        out->is_supporting = document.about.is_supporting;
+        out->is_last_resort = document.about.is_supporting;
     }
     fc_buf_finish(&packed);
     fc_document_finish(&document);
@@ -96,9 +110,9 @@ static enum fc_err extract_statements(struct search *search, const struct fc_sto
 }
 
 /* Reads document `doc` as a possible target of the link, and watches it for changes. Returns
- * FC_E_MISSING if the entry is not active, or says nothing about the IRI. An entry that is too
- * large is accepted without its statements, so that the offer's description is reported as cut
- * short. */
+ * FC_E_MISSING if the entry says nothing about the IRI, or is neither active nor a service. An
+ * entry that is too large is accepted without its statements, so that the offer's description is
+ * reported as cut short. So is a service that is taken down, so that its sizes are marked. */
 static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *layer, uint32_t doc,
                                   struct candidate *out)
 {
@@ -113,9 +127,11 @@ static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *
     /* Document numbers are watched only in the first layer, the replica that is being updated. */
     if (layer == search->run->layers)
         fc_offer_job_watch(&search->lookups, fc_offer_name_of_doc(doc));
-    if (!fc_docs_has(layer->active, doc) || stored.entry.state != FC_CONTENT_PRESENT)
+    const enum fc_service_status status = fc_assembly_status_of(&stored.entry);
+    if (!fc_docs_has(layer->visible, doc) || stored.entry.state == FC_CONTENT_MISSING ||
+        (status != FC_SERVICE_ACTIVE && !search->is_service))
         return FC_E_MISSING;
-    if (stored.entry.size <= FC_SUPPLEMENT_BYTES_MAX)
+    if (status != FC_SERVICE_TAKEN_DOWN && stored.entry.size <= FC_SUPPLEMENT_BYTES_MAX)
         err = extract_statements(search, &stored, out);
     if (err != FC_OK)
         return err;
@@ -124,6 +140,8 @@ static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *
     entry->iri = copy_to_arena(search->run, fc_span_str(search->iri), &err);
     entry->key = copy_to_arena(search->run, stored.entry.key, &err);
     entry->commitment = stored.entry.commitment;
+    entry->status = status;
+    out->is_last_resort |= status != FC_SERVICE_ACTIVE;
     entry->is_restricted = layer->replica->derived; /* only a private view is `derived` */
     return err;
 }
@@ -150,9 +168,9 @@ static enum fc_err find_by_key(struct search *search, struct fc_span key, struct
 }
 
 /* Counts the entries that have the IRI as their subject. Element 0 of each array is for ordinary
- * entries, and element 1 for supporting ones. In Gaia-X Tagus, a company's registration number and
- * its terms often have the company as their subject. Such supporting entries therefore count only
- * if there is no ordinary one. */
+ * entries, and element 1 for last resorts. In Gaia-X Tagus, a company's registration number and its
+ * terms often have the company as their subject. Such entries therefore count only if there is no
+ * ordinary one. */
 struct tally {
     struct target last[2]; /* the entry that was counted last */
     uint32_t count[2];
@@ -172,8 +190,8 @@ static enum fc_err count_in_layer(struct search *search, struct fc_offer_layer *
         struct candidate candidate;
         err = read_candidate(search, layer, docs[i], &candidate);
         if (err == FC_OK) {
-            tally->last[candidate.is_supporting] = candidate.target;
-            tally->count[candidate.is_supporting]++;
+            tally->last[candidate.is_last_resort] = candidate.target;
+            tally->count[candidate.is_last_resort]++;
         } else if (err == FC_E_MISSING) {
             err = FC_OK;
         }
@@ -191,10 +209,9 @@ static enum fc_err find_by_subject(struct search *search, struct target *out)
                        fc_offer_name_of_subject(search->participant, search->iri));
     for (uint32_t i = 0; i < search->run->layer_count && err == FC_OK; i++)
         err = count_in_layer(search, &search->run->layers[i], &tally);
-    /* Choose among the supporting entries only if there is no ordinary one. */
-    const bool supporting = tally.count[false] == 0;
-    if (err == FC_OK && tally.count[supporting] == 1 && !tally.too_many)
-        *out = tally.last[supporting];
+    const bool last_resort = tally.count[false] == 0;
+    if (err == FC_OK && tally.count[last_resort] == 1 && !tally.too_many)
+        *out = tally.last[last_resort];
     return err;
 }
 

@@ -30,6 +30,9 @@ FC_MUST_USE enum fc_err fc_assembly_linked_credentials(struct fc_offer_run *run,
                                                        const char *iri,
                                                        struct fc_signed_credentials *out);
 
+/* Returns what the entry's state means for its sizes, if it is a service. */
+enum fc_service_status fc_assembly_status_of(const struct fc_entry *entry);
+
 /* Reads the entry from which the sizes of the service `iri` inherit. FC_E_MISSING if there is none.
  */
 FC_MUST_USE enum fc_err fc_assembly_read_service(struct fc_offer_run *run,

@@ -3,6 +3,7 @@
  * survey (survey.h) compares that snapshot with what the last batch saw. */
 #include "store/derived/offers/lookup.h"
 
+#include "store/derived/offers/assembly.h"
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/batch.h"
 #include "store/derived/offers/linked_digest.h"
@@ -19,23 +20,46 @@ static bool is_ready(const struct fc_replica *replica)
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
-/* Returns FC_E_MISSING if the entry is gone, hidden or withheld. The spans in `entry` must not be
- * used. */
-static enum fc_err find_shown(struct fc_replica *replica, const struct fc_hash *participant,
-                              struct fc_span key, struct fc_entry *entry)
+/* Returns FC_E_MISSING if the entry is gone or hidden. The spans in `entry` must not be used. */
+static enum fc_err find_listed(struct fc_replica *replica, const struct fc_hash *participant,
+                               struct fc_span key, struct fc_entry *entry)
 {
     const struct fc_hash key_hash = fc_key_hash(key);
     struct fc_buf entry_buf = {0};
     enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &entry_buf, entry);
     fc_buf_finish(&entry_buf);
-    if (err == FC_OK && (entry->state != FC_CONTENT_PRESENT ||
-                         fc_replica_hidden(replica, participant, entry->version)))
+    if (err == FC_OK && fc_replica_hidden(replica, participant, entry->version))
         err = FC_E_MISSING;
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
-/* Copies the linked entries of a supplement that are still visible, active and unchanged. Sets
- * `*complete` if none was left out. */
+/* Like find_listed, but also returns FC_E_MISSING if the entry's content is withheld. */
+static enum fc_err find_shown(struct fc_replica *replica, const struct fc_hash *participant,
+                              struct fc_span key, struct fc_entry *entry)
+{
+    const enum fc_err err = find_listed(replica, participant, key, entry);
+    if (err == FC_OK && entry->state != FC_CONTENT_PRESENT)
+        return FC_E_MISSING;
+    return err;
+}
+
+/* Returns whether what was stored of a linked entry may still be shown. A service gets its status
+ * of now, so that its sizes are marked before their jobs have run. */
+static bool refresh_link(const struct fc_entry *entry, struct fc_linked_entry *linked)
+{
+    linked->status = fc_assembly_status_of(entry);
+    if (linked->status != FC_SERVICE_ACTIVE && !linked->is_service)
+        return false;
+    if (linked->status == FC_SERVICE_TAKEN_DOWN) {
+        linked->statements = linked->name = linked->issuer = (struct fc_span){0};
+        return true;
+    }
+    return entry->state == FC_CONTENT_PRESENT &&
+           fc_hash_eq(&entry->commitment, &linked->commitment);
+}
+
+/* Copies the linked entries of a supplement that may still be shown. Sets `*complete` if none was
+ * left out. */
 static enum fc_err copy_current_links(struct fc_replica *replica, const struct fc_hash *participant,
                                       struct fc_span rest, struct fc_buf *out, bool *complete)
 {
@@ -47,11 +71,11 @@ static enum fc_err copy_current_links(struct fc_replica *replica, const struct f
     *complete = true;
     while (err == FC_OK && fc_supplement_next(&rest, &linked)) {
         struct fc_entry entry;
-        err = find_shown(linked.is_restricted ? replica : public, participant, linked.key, &entry);
-        if (err == FC_OK && entry.status == FC_STATUS_ACTIVE &&
-            fc_hash_eq(&entry.commitment, &linked.commitment))
+        err = find_listed(linked.is_restricted ? replica : public, participant, linked.key, &entry);
+        const bool is_shown = err == FC_OK && refresh_link(&entry, &linked);
+        if (is_shown)
             fc_supplement_append(out, &linked);
-        else
+        if (!is_shown || linked.status == FC_SERVICE_TAKEN_DOWN)
             *complete = false;
         if (err == FC_E_MISSING)
             err = FC_OK;

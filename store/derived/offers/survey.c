@@ -32,24 +32,38 @@ static struct fc_docs *difference(const struct fc_docs *docs, const struct fc_do
     return rest;
 }
 
+/* Adds the documents that are in only one of the two sets. */
+static enum fc_err add_differences(struct fc_docs *to, const struct fc_docs *a,
+                                   const struct fc_docs *b)
+{
+    struct fc_docs *only_a = difference(a, b);
+    struct fc_docs *only_b = difference(b, a);
+    const enum fc_err err = only_a && only_b ? FC_OK : FC_E_NOMEM;
+    fc_docs_or(to, only_a);
+    fc_docs_or(to, only_b);
+    fc_docs_destroy(only_a);
+    fc_docs_destroy(only_b);
+    return err;
+}
+
 static enum fc_err compare_documents(const struct fc_offer_layer *layer,
                                      struct fc_offer_survey *out)
 {
     struct fc_docs *const *stored = out->stored.of;
-    struct fc_docs *ended = difference(stored[FC_OFFERS_ACTIVE], layer->active);
     out->appeared = difference(layer->visible, stored[FC_OFFERS_VISIBLE]);
     out->vanished = difference(stored[FC_OFFERS_VISIBLE], layer->visible);
-    /* The status has changed if a document became or ceased to be active, but neither appeared nor
-     * vanished. */
-    out->status_changed = difference(layer->active, stored[FC_OFFERS_ACTIVE]);
-    const bool allocated = ended && out->appeared && out->vanished && out->status_changed;
-    if (allocated) {
-        fc_docs_or(out->status_changed, ended);
-        fc_docs_minus(out->status_changed, out->appeared);
-        fc_docs_minus(out->status_changed, out->vanished);
-    }
-    fc_docs_destroy(ended);
-    return allocated ? FC_OK : FC_E_NOMEM;
+    out->status_changed = fc_docs_create();
+    if (!out->appeared || !out->vanished || !out->status_changed)
+        return FC_E_NOMEM;
+
+    enum fc_err err = add_differences(out->status_changed, layer->active, stored[FC_OFFERS_ACTIVE]);
+    if (err == FC_OK)
+        err = add_differences(out->status_changed, layer->ended, stored[FC_OFFERS_ENDED]);
+    if (err == FC_OK)
+        err = add_differences(out->status_changed, layer->revoked, stored[FC_OFFERS_REVOKED]);
+    fc_docs_minus(out->status_changed, out->appeared);
+    fc_docs_minus(out->status_changed, out->vanished);
+    return err;
 }
 
 enum fc_err fc_offer_survey_compare(struct fc_offer_run *run, struct fc_offer_survey *out)
@@ -213,6 +227,8 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
     struct fc_docs *due = sets->of[FC_OFFERS_DUE];
     assign_set(sets->of[FC_OFFERS_VISIBLE], layer->visible);
     assign_set(sets->of[FC_OFFERS_ACTIVE], layer->active);
+    assign_set(sets->of[FC_OFFERS_ENDED], layer->ended);
+    assign_set(sets->of[FC_OFFERS_REVOKED], layer->revoked);
     if (!survey->has_dependencies)
         return FC_OK;
 

@@ -523,6 +523,13 @@ static uint32_t day_of(const char *text)
     return text && fc_index_day(fc_span_str(text), &day) ? (uint32_t)(day + FC_DAY_ZERO) : 0;
 }
 
+/* An offer that is valid until "2027" is valid throughout that year. */
+static uint32_t last_day_of(const char *text)
+{
+    int32_t day;
+    return fc_desc_day(text, true, &day) ? (uint32_t)(day + FC_DAY_ZERO) : day_of(text);
+}
+
 /* In one line, as much as there is room for. */
 static size_t copy_line(struct fc_span text, char *out, size_t max)
 {
@@ -566,7 +573,7 @@ static void add_document(struct fc_analyser *analyser, const struct fc_document 
     add_provider(analyser, document);
     add_name(analyser, fc_span_str(document->name ? document->name : ""));
     head->from = day_of(document->valid_from);
-    head->until = day_of(document->valid_until);
+    head->until = last_day_of(document->valid_until);
 }
 
 /* The entry's key, without its scheme. */

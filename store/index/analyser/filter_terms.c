@@ -151,6 +151,14 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
         fc_terms_add_value(analyser, FC_FACET_LIFECYCLE,
                            fc_span_str(about->lifecycle ? about->lifecycle->code : "current"));
 
+    if (about->valid_from)
+        fc_terms_add_item(&analyser->terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_HAS_START},
+                          1);
+    if (about->service_status != FC_SERVICE_ACTIVE) {
+        const struct fc_filter_item item = fc_service_status_item(about->service_status);
+        fc_terms_add_item(&analyser->terms, FC_TAG_FILTER, item.bytes, item.len);
+    }
+
     fc_place_terms_add(analyser, about);
     fc_certificate_terms_add(analyser, about);
     fc_price_terms_add(analyser, about);

@@ -8,6 +8,7 @@
 #include "store/index/analyser/terms.h"
 #include "store/model/codes/bbox.h"
 #include "store/model/description/offer_terms.h"
+#include "store/model/description/service_status.h"
 #include "store/model/price/charge.h"
 
 /* The first byte of a filter item (tag FC_TAG_FILTER) is its kind. If the kind is an enum fc_facet,
@@ -43,6 +44,10 @@ enum fc_filter_term {
     FC_FILTER_ORIGIN, /* see origin_values.h for this and the next two */
     FC_FILTER_LIST,
     FC_FILTER_LIST_CHECK,
+    /* No value. The entry states when it becomes valid. Otherwise FC_COLUMN_FROM may have the day
+     * on which it was issued. */
+    FC_FILTER_HAS_START,
+    FC_FILTER_SERVICE_STATUS, /* of a size whose service is not active: one byte */
 };
 
 #define FC_ANY_CURRENCY "*" /* the currency of a free offer */
@@ -114,5 +119,11 @@ uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency,
 /* Returns the column for prices in this unit, or FC_COLUMN_PRICE if the unit has none of its
  * own. */
 enum fc_column fc_column_of_unit(enum fc_price_unit unit);
+
+static inline struct fc_filter_item fc_service_status_item(enum fc_service_status status)
+{
+    const uint8_t value = (uint8_t)status;
+    return fc_filter_item(FC_FILTER_SERVICE_STATUS, fc_span(&value, sizeof value));
+}
 
 #endif

@@ -5,6 +5,7 @@
 #ifndef FC_STORE_MODEL_DESCRIPTION_SUPPLEMENT_H
 #define FC_STORE_MODEL_DESCRIPTION_SUPPLEMENT_H
 
+#include "store/model/description/service_status.h"
 #include "store/util/crypto.h"
 
 enum {
@@ -16,15 +17,17 @@ enum {
 
 /* One item of a supplement. The spans are borrowed. */
 struct fc_linked_entry {
-    struct fc_span iri;        /* the IRI by which the offer links to it */
-    struct fc_span key;        /* the linked entry's key */
-    struct fc_hash commitment; /* the salted hash of its content, to detect changes */
-    bool is_restricted;        /* the linked entry is encrypted for a group */
-    bool is_secondary;         /* only the second round of links.c reaches it */
-    bool is_service;           /* the offer is one of its sizes; it is secondary too */
-    struct fc_span issuer;     /* of its credential; may be empty */
-    struct fc_span name;       /* of a service; may be empty */
-    /* Packed as in store/model/document/graft.h. Empty if a limit left them out. */
+    struct fc_span iri;            /* the IRI by which the offer links to it */
+    struct fc_span key;            /* the linked entry's key */
+    struct fc_hash commitment;     /* the salted hash of its content, to detect changes */
+    bool is_restricted;            /* the linked entry is encrypted for a group */
+    bool is_secondary;             /* only the second round of links.c reaches it */
+    bool is_service;               /* the offer is one of its sizes; it is secondary too */
+    struct fc_span issuer;         /* of its credential; may be empty */
+    struct fc_span name;           /* of a service; may be empty */
+    enum fc_service_status status; /* of a service. Any other linked entry is active */
+    /* Packed as in store/model/document/graft.h. Empty if a limit left them out, or the service is
+     * taken down. */
     struct fc_span statements;
 };
 

@@ -25,6 +25,8 @@ size_t fc_card_pack(const struct fc_document *document, uint8_t *out)
     at = pack_value(out, at, FC_CARD_VALID_FROM, about->valid_from);
     at = pack_value(out, at, FC_CARD_VALID_UNTIL, about->valid_until);
     at = pack_value(out, at, FC_CARD_LIFECYCLE, about->lifecycle ? about->lifecycle->code : NULL);
+    at = pack_value(out, at, FC_CARD_SERVICE_WARNING,
+                    fc_service_status_warning(about->service_status));
     at = pack_value(out, at, FC_CARD_PROOF, is_signed ? document->proof : NULL);
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         if (about->jurisdictions.unstated >> role & 1)

@@ -17,6 +17,7 @@ enum fc_card_field {
     /* The name of a role, such as "governing_law", for which the document states no jurisdiction. A
      * card has one such value for each of those roles. */
     FC_CARD_UNSTATED,
+    FC_CARD_SERVICE_WARNING, /* of a size whose service is not active */
 };
 
 /* Writes a document's card, unless `out` is NULL, and returns its size in bytes. */

@@ -154,8 +154,9 @@ static struct fc_hash cache_key(const struct fc_entry *entry, struct fc_span sup
     fc_hasher_init(&hasher, "fedcat.linked.1");
     fc_hasher_add(&hasher, fc_span(entry->commitment.b, sizeof entry->commitment.b));
     while (fc_supplement_next(&supplement, &linked)) {
-        const uint32_t lengths[] = {(uint32_t)linked.iri.len, (uint32_t)linked.statements.len};
-        fc_hasher_add(&hasher, fc_span(lengths, sizeof lengths));
+        const uint32_t numbers[] = {(uint32_t)linked.iri.len, (uint32_t)linked.statements.len,
+                                    linked.status};
+        fc_hasher_add(&hasher, fc_span(numbers, sizeof numbers));
         fc_hasher_add(&hasher, linked.iri);
         fc_hasher_add(&hasher, fc_span(linked.commitment.b, sizeof linked.commitment.b));
     }

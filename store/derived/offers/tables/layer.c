@@ -48,6 +48,10 @@ static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, stru
     fc_docs_add(layer->visible, doc);
     if (terms.status == FC_STATUS_ACTIVE)
         fc_docs_add(layer->active, doc);
+    else if (terms.status == FC_STATUS_ENDED)
+        fc_docs_add(layer->ended, doc);
+    else if (terms.status == FC_STATUS_REVOKED)
+        fc_docs_add(layer->revoked, doc);
     while (fc_terms_next(&terms.items, &tag, &bytes)) {
         /* The two marks are filter terms of a single byte. */
         const unsigned mark = tag == FC_TAG_FILTER && bytes.len == 1 ? bytes.data[0] : 0;
@@ -80,15 +84,25 @@ static enum fc_err read_merged(struct fc_offer_layer *layer, uint8_t tag, struct
     return err;
 }
 
-/* Fills the layer's four sets: first from the merged bitmaps, and then from the PENDING rows. */
+static enum fc_err read_status(struct fc_offer_layer *layer, enum fc_status status,
+                               struct fc_docs *docs)
+{
+    return read_merged(layer, FC_TAG_FACET + FC_FACET_STATE, fc_span_str(fc_status_name(status)),
+                       docs);
+}
+
+/* Fills the layer's sets: first from the merged bitmaps, and then from the PENDING rows. */
 static enum fc_err read_sets(struct fc_offer_layer *layer)
 {
     static const uint8_t seen[] = {FC_INDEX_SET, FC_SET_SEEN}, pending = FC_INDEX_PENDING;
     static const uint8_t follow_up = FC_FILTER_FOLLOW_UP, supporting = FC_FILTER_SUPPORTING;
     enum fc_err err = fc_index_docs_all(layer->txn, fc_span(seen, sizeof seen), layer->visible);
     if (err == FC_OK)
-        err = read_merged(layer, FC_TAG_FACET + FC_FACET_STATE,
-                          fc_span_str(fc_status_name(FC_STATUS_ACTIVE)), layer->active);
+        err = read_status(layer, FC_STATUS_ACTIVE, layer->active);
+    if (err == FC_OK)
+        err = read_status(layer, FC_STATUS_ENDED, layer->ended);
+    if (err == FC_OK)
+        err = read_status(layer, FC_STATUS_REVOKED, layer->revoked);
     if (err == FC_OK)
         err = read_merged(layer, FC_TAG_FILTER, fc_span(&follow_up, 1), layer->follow_up);
     if (err == FC_OK)
@@ -108,9 +122,12 @@ enum fc_err fc_layer_open(struct fc_offer_layer *layer, struct fc_replica *repli
     *layer = (struct fc_offer_layer){.replica = replica,
                                      .visible = fc_docs_create(),
                                      .active = fc_docs_create(),
+                                     .ended = fc_docs_create(),
+                                     .revoked = fc_docs_create(),
                                      .follow_up = fc_docs_create(),
                                      .supporting = fc_docs_create()};
-    if (!layer->visible || !layer->active || !layer->follow_up || !layer->supporting)
+    if (!layer->visible || !layer->active || !layer->ended || !layer->revoked ||
+        !layer->follow_up || !layer->supporting)
         return FC_E_NOMEM;
     const enum fc_err err = fc_replica_read_begin(replica, &layer->read);
     if (err != FC_OK)
@@ -130,6 +147,8 @@ void fc_layer_close(struct fc_offer_layer *layer)
         fc_replica_read_end(&layer->read);
     fc_docs_destroy(layer->visible);
     fc_docs_destroy(layer->active);
+    fc_docs_destroy(layer->ended);
+    fc_docs_destroy(layer->revoked);
     fc_docs_destroy(layer->follow_up);
     fc_docs_destroy(layer->supporting);
     fc_buf_finish(&layer->unmerged);

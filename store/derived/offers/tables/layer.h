@@ -16,10 +16,11 @@ struct fc_offer_layer { /* a zeroed layer is closed */
     struct fc_replica *replica;
     struct fc_txn *txn;      /* a read transaction, through fc_index_view */
     struct fc_docs *visible; /* the visible documents */
-    /* Subsets of the visible documents. `active` holds those whose status is active. `follow_up`
-     * holds those that indexing marked for further processing by this folder. `supporting` holds
-     * those that only add details to others, such as addresses, prices and labels. */
-    struct fc_docs *active, *follow_up, *supporting;
+    /* Subsets of the visible documents. `active`, `ended` and `revoked` hold those with that
+     * status. `follow_up` holds those that indexing marked for further processing by this folder.
+     * `supporting` holds those that only add details to others, such as addresses, prices and
+     * labels. */
+    struct fc_docs *active, *ended, *revoked, *follow_up, *supporting;
     /* Private: */
     struct fc_replica_read read;
     struct fc_kv_prefix_view side; /* backs `txn` */

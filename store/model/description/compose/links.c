@@ -322,10 +322,12 @@ static void follow_link(struct assembly *assembly, const struct link *link, unsi
     entry.is_service = link->property == FC_PROP_VARIANT_OF;
     if (extras->supplement_out)
         fc_supplement_append(extras->supplement_out, &entry);
+    if (entry.is_service)
+        assembly->describer->result->service_status = entry.status;
     if (entry.statements.len > 0)
         graft_entry(assembly, link, &entry);
     else
-        leave_unresolved(assembly, link, true);
+        leave_unresolved(assembly, link, entry.status != FC_SERVICE_TAKEN_DOWN);
 }
 
 /* Orders links by IRI, and those of one IRI by node, with strings last. */
