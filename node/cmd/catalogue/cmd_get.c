@@ -70,6 +70,7 @@ static struct fc_files files_of(struct found *found, const char *key, struct fc_
 {
     return (struct fc_files){.key = fc_span_str(key),
                              .content = content,
+                             .status = found->entry.entry.status,
                              .extras = fc_offer_extras_view(&found->extras),
                              .read = read_part,
                              .ctx = found,

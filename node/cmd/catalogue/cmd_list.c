@@ -115,6 +115,7 @@ static enum fc_err show_entry(void *ctx, const struct fc_message_entry *listed)
         err = fc_client_extras(listing->client, &entry->participant, &entry->entry.key_hash, &extras);
     const struct fc_files files = {.key = entry->entry.key,
                                    .content = fc_buf_span(&content),
+                                   .status = entry->entry.status,
                                    .extras = fc_offer_extras_view(&extras),
                                    .now_ms = fc_clock_wall_ms()};
     if (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD)

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 #include <string.h>
 
 #include "node/cmd/catalogue/search_follow.h"
@@ -29,7 +30,8 @@ struct input {
     uint32_t facets, attributes;
     enum fc_collapse collapse;
     const char *collapse_name, *facet_names, *cursor, *reader;
-    bool exact, asks_about_law;
+    bool exact, supporting, asks_about_law;
+    bool hides_supporting;
     const char *declined[FC_QUERY_DECLINED_MAX];
     uint32_t declined_count;
     bool follow;
@@ -48,6 +50,9 @@ static const struct fc_option options[] = {
      FC_TEXT(collapse_name)},
     {"exact", 'e', NULL, "Match only entries with all the words, as typed or inflected",
      FC_FLAG(exact)},
+    {"supporting", 0, NULL,
+     "Also list register rows, labels and addresses, which are left out at a terminal",
+     FC_FLAG(supporting)},
     {"without", 'w', "WORD",
      "Do not search for this word from the \"also for\" line (may be repeated)",
      FC_TEXTS(declined, declined_count)},
@@ -284,8 +289,10 @@ static void print_warnings(const struct shown *shown)
         [FC_WARNING_LIFTED] = "block lifted",
     };
     for (unsigned i = 0; i < FC_WARNINGS; i++) {
-        bool by_document = i == FC_WARNING_DEPRECATED && shown->hit.status != FC_STATUS_DEPRECATED;
-        if ((shown->check.warnings >> i & 1) && (i > FC_WARNING_CONTESTED || by_document))
+        /* A status may also come from the document, or from the service of a size. */
+        const char *own = fc_status_name(shown->hit.status);
+        bool is_other_status = i <= FC_WARNING_REVOKED && (!own || strcmp(own, fc_warnings[i].name) != 0);
+        if ((shown->check.warnings >> i & 1) && (i > FC_WARNING_CONTESTED || is_other_status))
             printf(", %s", words[i] ? words[i] : fc_warnings[i].name);
     }
 }
@@ -717,7 +724,8 @@ static enum fc_err ask(struct fc_client *client, const struct input *input, stru
                        bool together, struct fc_unpack *in)
 {
     enum fc_err err = FC_E_BOUND;
-    for (int level = FC_ASK_COSTS; err == FC_E_BOUND && level >= FC_ASK_PLAIN; level--) {
+    const int highest = input->hides_supporting ? FC_ASK_WITHOUT_SUPPORTING : FC_ASK_COSTS;
+    for (int level = highest; err == FC_E_BOUND && level >= FC_ASK_PLAIN; level--) {
         struct fc_buf arguments = {0};
         if (level < (int)input->level_min)
             return FC_E_VERSION;
@@ -757,6 +765,8 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     }
     fc_client_await_offers(client, FC_AWAIT_READ_US);
+    /* Programs that read the output have always been given every entry. */
+    input->hides_supporting = !input->supporting && !cli->json && isatty(STDOUT_FILENO);
     err = ask(client, input, fc_buf_span(&input->query), !cli->json, &in);
     struct fc_buf answer = {0};
     if (err == FC_OK)

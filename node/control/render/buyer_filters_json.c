@@ -18,13 +18,13 @@ static void put_not_understood(struct fc_json *json, struct fc_desc_unreads list
 }
 
 enum fc_err fc_buyer_filters_json(struct fc_json *json, const struct fc_description *about,
-                                  uint64_t now_ms)
+                                  enum fc_status status, uint64_t now_ms)
 {
     struct fc_buf filters = {0};
     put_not_understood(json, about->not_understood);
     if (!fc_desc_has_buyer_filters(about))
         return FC_OK;
-    fc_desc_buyer_filters(about, now_ms, &filters);
+    fc_desc_buyer_filters(about, status, now_ms, &filters);
     fc_json_array(json, "passes");
     for (struct fc_span rest = fc_buf_span(&filters); rest.len > 0;)
         fc_json_span(json, NULL, fc_span_take(&rest, ' '));

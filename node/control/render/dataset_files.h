@@ -23,6 +23,7 @@ bool fc_files_cursor_parse(struct fc_span text, struct fc_files_position *out);
 /* A request to list an entry's files, and its progress. All pointers are borrowed. */
 struct fc_files {
     struct fc_span key, content; /* of the entry */
+    enum fc_status status;       /* of the entry; 0 if it is not published yet */
     /* What the node has derived for the entry: statements from linked entries, and attestations. */
     struct fc_document_extras extras;
     const struct fc_description *about; /* the entry's description */

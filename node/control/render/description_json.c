@@ -418,7 +418,7 @@ enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc
     put_strings(&writer, "other_issuers", about->other_issuers);
     put_strings(&writer, "warnings", about->warnings);
     if (err == FC_OK)
-        err = fc_buyer_filters_json(json, about, files->now_ms);
+        err = fc_buyer_filters_json(json, about, files->status, files->now_ms);
     fc_json_end(json);
     if (err == FC_OK)
         err = fc_buf_check(&citation);

@@ -146,7 +146,7 @@ static void print_buyer_filters(const struct fc_files *files, FILE *out)
     struct fc_buf filters = {0};
     if (!fc_desc_has_buyer_filters(files->about))
         return;
-    fc_desc_buyer_filters(files->about, files->now_ms, &filters);
+    fc_desc_buyer_filters(files->about, files->status, files->now_ms, &filters);
     (void)fprintf(out, "%-14s", "passes");
     fc_terminal_put_unwrapped(out, fc_buf_span(&filters));
     (void)fputc('\n', out);

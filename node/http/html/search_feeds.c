@@ -324,6 +324,7 @@ static bool run_query(struct feed *feed)
     }
 
     query.sort = FC_QUERY_NEWEST; /* overrides any sort in the query text */
+    query.is_for_feed = true;
     query.limit = (uint32_t)feed->limit;
     query.now_ms = fc_http_now_ms(call);
     (void)fc_http_query(call, "cursor", &query.cursor);

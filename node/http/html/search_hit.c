@@ -206,6 +206,15 @@ void fc_page_hit_badges(struct fc_html_page *page, const struct fc_query_hit *hi
     fc_page_verdict_badge(page, hit->verdict);
 }
 
+static void put_signer(struct fc_html_page *page, struct fc_span member)
+{
+    const char *text = fc_word(page->words, "hit.via");
+    const char *placeholder = text ? strstr(text, "{name}") : NULL;
+    if (placeholder)
+        fc_markup(&page->main, NULL, " · %.*s%.*s%s", (int)(placeholder - text), text,
+                  FC_SPAN_ARGS(member), placeholder + strlen("{name}"));
+}
+
 void fc_page_search_hit(struct fc_html_page *page, const struct fc_query_hit *hit,
                         const struct fc_hit_rows *rows, uint32_t warnings)
 {
@@ -226,9 +235,12 @@ void fc_page_search_hit(struct fc_html_page *page, const struct fc_query_hit *hi
      * not shown beside the name of a different provider. */
     bool hide_country = hit->country_from == FC_SAID_MEMBER && !fc_span_eq(provider, hit->member);
     struct fc_span country = hide_country ? fc_span_str("") : hit->country;
-    fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", FC_SPAN_ARGS(provider),
+    fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s", FC_SPAN_ARGS(provider),
               provider.len && country.len ? " · " : "",
               FC_SPAN_ARGS(fc_locale_country_name(page->words, country)));
+    if (hit->origin == FC_OFFER_COPY)
+        put_signer(page, hit->member);
+    fc_markup(&page->main, NULL, "</p>");
     fc_page_hit_more(page, hit, rows);
     put_hit_reasons(page, hit);
     put_other_publishers(page, hit);

@@ -51,7 +51,7 @@ void fc_mcp_arguments_schema(struct fc_json *json, const char *key,
     fc_json_end(json);
 }
 
-static bool is_absent(const struct fc_json_value *value)
+bool fc_mcp_argument_is_absent(const struct fc_json_value *value)
 {
     const char *text = fc_json_as_text(value);
     return !value || fc_json_kind(value) == FC_JSON_NULL || (text && !text[0]);
@@ -150,7 +150,7 @@ bool fc_mcp_arguments_check(const struct fc_mcp_argument *table, const struct fc
 
     for (const struct fc_mcp_argument *argument = table; argument->name; argument++) {
         value = fc_json_get(given, argument->name);
-        bool absent = is_absent(value);
+        bool absent = fc_mcp_argument_is_absent(value);
         bool acceptable = absent ? !argument->required : is_valid(argument, value);
         if (!acceptable) {
             refuse_value(argument, absent, error);
@@ -174,7 +174,7 @@ void fc_mcp_arguments_forward(const struct fc_mcp_argument *table,
                 if (text[0])
                     fc_http_subrequest_add(request, table->parameter, text);
             }
-        } else if (!is_absent(value)) {
+        } else if (!fc_mcp_argument_is_absent(value)) {
             fc_http_subrequest_add(request, table->parameter, scalar_text(value, number));
         } else if (table->type == FC_MCP_ARG_COUNT) {
             (void)snprintf(number, sizeof number, "%u", table->default_count);

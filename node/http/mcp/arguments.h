@@ -26,6 +26,9 @@ struct fc_mcp_argument {
     bool required;
 };
 
+/* Whether the value is missing, null or an empty text. */
+bool fc_mcp_argument_is_absent(const struct fc_json_value *value);
+
 /* Writes the table as a JSON Schema under `key`. */
 void fc_mcp_arguments_schema(struct fc_json *json, const char *key,
                              const struct fc_mcp_argument *table);

@@ -66,6 +66,10 @@ static const struct fc_mcp_argument search_arguments[] = {
      .type = FC_MCP_ARG_FLAG,
      .description = "Require every word itself, without synonyms, translations or corrections.",
      .parameter = "exact"},
+    {.name = "supporting",
+     .type = FC_MCP_ARG_FLAG,
+     .description = "Also find what only supports offers: rows of registers, labels, addresses.",
+     .parameter = "supporting"},
     {.name = "collapse",
      .description =
          "List only the cheapest match of each service or provider; `more` counts the others.",
@@ -162,10 +166,19 @@ static const struct fc_mcp_field search_fields[] = {
     {"hint", FC_MCP_TEXT, .description = "What to try next."},
     {0}};
 
+/* Unlike /v1/search, the tools leave supporting entries out unless they are asked for. */
+static void forward_arguments(const struct fc_mcp_argument *table, const struct fc_mcp_run *run,
+                              struct fc_http_subrequest *request)
+{
+    fc_mcp_arguments_forward(table, run->arguments, request);
+    if (fc_mcp_argument_is_absent(fc_json_get(run->arguments, "supporting")))
+        fc_http_subrequest_add(request, "supporting", "false");
+}
+
 static void search(struct fc_mcp_run *run)
 {
     struct fc_http_subrequest request = {.path = "/v1/search"};
-    fc_mcp_arguments_forward(search_arguments, run->arguments, &request);
+    forward_arguments(search_arguments, run, &request);
     struct fc_json_value *page = fc_mcp_run_fetch_json(run, &request);
     if (!page)
         return;
@@ -222,6 +235,7 @@ static const struct fc_mcp_argument facet_arguments[] = {
      .maximum = FC_QUERY_FACET_VALUES_MAX},
     {.name = "query", .description = "Count only entries that match it.", .parameter = "q"},
     {.name = "exact", .type = FC_MCP_ARG_FLAG, .parameter = "exact"},
+    {.name = "supporting", .type = FC_MCP_ARG_FLAG, .parameter = "supporting"},
     {.name = "lang", .parameter = "lang"},
     /* clang-format off */
     FC_FACET_TABLE(BARE_FILTER)
@@ -243,7 +257,7 @@ static const struct fc_mcp_field facet_fields[] = {{"values", FC_MCP_OBJECT_LIST
 static void list_facet_values(struct fc_mcp_run *run)
 {
     struct fc_http_subrequest request = {.path = "/v1/search"};
-    fc_mcp_arguments_forward(facet_arguments, run->arguments, &request);
+    forward_arguments(facet_arguments, run, &request);
     fc_http_subrequest_add(&request, "limit", "0");
     struct fc_json_value *page = fc_mcp_run_fetch_json(run, &request);
     if (!page)

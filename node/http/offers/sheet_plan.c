@@ -395,7 +395,7 @@ static enum fc_err buyer_filters_json(struct fc_json *json, const struct fc_plan
     enum fc_err err = fc_document_check(NULL, offer->document, &document, NULL);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
-    err = fc_buyer_filters_json(json, &document.about, fc_clock_wall_ms());
+    err = fc_buyer_filters_json(json, &document.about, FC_STATUS_ACTIVE, fc_clock_wall_ms());
     fc_document_finish(&document);
     return err;
 }

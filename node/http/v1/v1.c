@@ -121,6 +121,7 @@ static void about_json(struct fc_json *json, struct fc_replica *replica, struct 
                 fc_offer_provenance_get(from, &message->participant, fc_buf_span(&content), &extras) == FC_OK;
     const struct fc_files files = {.key = message->entry.key,
                                    .content = fc_buf_span(&content),
+                                   .status = message->entry.status,
                                    .extras = fc_offer_extras_view(&extras),
                                    .now_ms = about->now_ms};
     if (about->signature)

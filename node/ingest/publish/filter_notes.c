@@ -38,7 +38,7 @@ static void report_offer(const struct fc_reporter *reporter, const char *key,
     }
     for (uint32_t i = 0; i < about->not_understood.count; i++)
         report_unread(reporter, key, &about->not_understood.items[i]);
-    fc_desc_buyer_filters(about, fc_clock_wall_ms(), &filters);
+    fc_desc_buyer_filters(about, FC_STATUS_ACTIVE, fc_clock_wall_ms(), &filters);
     /* Every offer that states nothing passes this one. */
     const bool is_trivial = fc_span_eq(fc_buf_span(&filters), fc_span_str("lifecycle:current")) &&
                             about->not_understood.count == 0;

@@ -119,8 +119,8 @@ struct fc_facet_definition {
       .values = "compute, storage, object-storage, connectivity, database, ai, software, edge, "   \
                 "backup, security, ...")                                                           \
     X(LIFECYCLE, "lifecycle", "",                                                                  \
-      "what an offer's own document says: `retired`, `withdrawn`, `obsolete`, `deprecated` or "    \
-      "`discontinued`; for a service also `unavailable` or `unknown`; else `current`",             \
+      "`current` if the offer can be bought today; else what its document says, such as "          \
+      "`retired`, or `unavailable` if it or its service has ended",                                \
       .number = 25,                                                                                \
       .values = "current, retired, withdrawn, obsolete, deprecated, discontinued, unavailable, "   \
                 "unknown")                                                                         \

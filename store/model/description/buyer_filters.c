@@ -56,9 +56,10 @@ static void add_set(struct fc_buf *out, const char *name, struct fc_desc_strings
         fc_buf_format(out, ",%s", codes.items[i]);
 }
 
-static void add_certificates(struct fc_buf *out, struct fc_desc_certificates certificates,
+static void add_certificates(struct fc_buf *out, const struct fc_description *about,
                              uint64_t now_ms)
 {
+    const struct fc_desc_certificates certificates = about->certificates;
     struct fc_buf added = {0}; /* the addresses of schemes; there are few */
     for (uint32_t i = 0; i < certificates.count; i++) {
         const struct fc_code *scheme = certificates.items[i].scheme;
@@ -67,7 +68,8 @@ static void add_certificates(struct fc_buf *out, struct fc_desc_certificates cer
         for (size_t k = 0; is_new && k < added.len / sizeof *known; k++)
             is_new = known[k] != scheme;
         if (!is_new ||
-            fc_desc_certificate_state(&certificates.items[i], now_ms) != FC_VALIDITY_CURRENT)
+            fc_desc_certificate_state(&certificates.items[i], now_ms) != FC_VALIDITY_CURRENT ||
+            fc_attestations_find_withdrawal(about->attestations, scheme, now_ms))
             continue;
         fc_buf_append(&added, (const void *)&scheme, sizeof *known);
         add_filter(out, "certified", scheme->code);
@@ -94,14 +96,28 @@ static void add_attributes(struct fc_buf *out, const struct fc_attribute_values 
                        fc_attribute_text((enum fc_attribute)i, &values->of[i], text));
 }
 
-void fc_desc_buyer_filters(const struct fc_description *about, uint64_t now_ms, struct fc_buf *out)
+/* For one offer, what store/search/run/filters/on_sale.c decides for all at once. */
+static const char *lifecycle_at(const struct fc_description *about, enum fc_status status,
+                                uint64_t now_ms)
+{
+    if (about->lifecycle)
+        return about->lifecycle->code;
+    if (status == FC_STATUS_ENDED || status == FC_STATUS_REVOKED ||
+        fc_service_is_gone(about->service_status) ||
+        fc_desc_period_state(about->valid_from, about->valid_until, now_ms) != FC_VALIDITY_CURRENT)
+        return "unavailable";
+    return "current";
+}
+
+void fc_desc_buyer_filters(const struct fc_description *about, enum fc_status status,
+                           uint64_t now_ms, struct fc_buf *out)
 {
     const struct fc_price_period *period = fc_price_period_on(about->prices, fc_day_of(now_ms));
     const struct fc_price_classes price = fc_desc_price_classes(about, period);
     add_attributes(out, about->attributes);
     add_set(out, "hosting-only", about->hosting_only);
     add_set(out, "jurisdiction-only", about->jurisdiction_only);
-    add_certificates(out, about->certificates, now_ms);
+    add_certificates(out, about, now_ms);
     if (price.is_free)
         add_filter(out, "price", "free");
     if (price.is_paid)
@@ -113,5 +129,5 @@ void fc_desc_buyer_filters(const struct fc_description *about, uint64_t now_ms, 
         add_filter(out, "category", about->categories.items[i].code->code);
     if (fc_desc_has_exit_terms(about))
         add_filter(out, "exit", "stated");
-    add_filter(out, "lifecycle", about->lifecycle ? about->lifecycle->code : "current");
+    add_filter(out, "lifecycle", lifecycle_at(about, status, now_ms));
 }

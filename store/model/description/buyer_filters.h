@@ -3,6 +3,7 @@
 #ifndef FC_STORE_MODEL_DESCRIPTION_BUYER_FILTERS_H
 #define FC_STORE_MODEL_DESCRIPTION_BUYER_FILTERS_H
 
+#include "store/core/record/entry.h"
 #include "store/model/description/description.h"
 
 /* The values of the filter `price:`. An offer with a free and a paid plan has both. */
@@ -24,6 +25,7 @@ bool fc_desc_has_buyer_filters(const struct fc_description *about);
 
 /* Appends the filters as a query, separated by spaces: "hosting-only:EU certified:c5". None has a
  * space of its own. A set of countries is given as "EU" or "EEA" where it lies within that. */
-void fc_desc_buyer_filters(const struct fc_description *about, uint64_t now_ms, struct fc_buf *out);
+void fc_desc_buyer_filters(const struct fc_description *about, enum fc_status status,
+                           uint64_t now_ms, struct fc_buf *out);
 
 #endif

@@ -149,6 +149,7 @@ struct fc_query {
                       (store/search/read/duplicates.h); `total` still counts entries */
     /* Leave out addresses, prices, labels and the like, unless it asks for a key or their kind. */
     bool hide_supporting;
+    bool is_for_feed; /* those come last in the order by arrival too, as they do by relevance */
     uint64_t now_ms; /* at which certificates and prices must be valid; 0: none that has an end counts */
     struct fc_span cursor; /* from the previous page; empty: the first page. Borrowed */
 };

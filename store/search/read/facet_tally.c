@@ -61,6 +61,17 @@ enum fc_err fc_tally_text(struct fc_tally *tally, struct fc_span text, uint64_t 
     return FC_OK;
 }
 
+void fc_tally_remove(struct fc_tally *tally, struct fc_span text)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < tally->count; i++)
+        if (!fc_span_eq(tally->list[i].text, text))
+            tally->list[kept++] = tally->list[i];
+    tally->count = kept;
+    tally->last = 0;
+    fc_hash_table_clear(&tally->table); /* the values have moved */
+}
+
 void fc_tally_finish(struct fc_tally *tally)
 {
     free(tally->list);

@@ -42,6 +42,9 @@ FC_MUST_USE enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_cou
 /* Like fc_tally_add, for a value that has only a text. A count of 0 adds nothing. */
 FC_MUST_USE enum fc_err fc_tally_text(struct fc_tally *tally, struct fc_span text, uint64_t count);
 
+/* Removes the value with this text, if there is one. */
+void fc_tally_remove(struct fc_tally *tally, struct fc_span text);
+
 /* Moves the `max` most frequent values to the front of `list`, the most frequent first. Nothing can
  * be added afterwards. */
 void fc_tally_select(struct fc_tally *tally, uint32_t max);

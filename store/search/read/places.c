@@ -634,6 +634,12 @@ static enum fc_err add_marked(struct fc_search_run *run, uint64_t mark, struct f
     return fc_run_item(run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
 }
 
+static enum fc_err add_supporting(struct fc_search_run *run, struct fc_docs *docs)
+{
+    static const uint8_t mark = FC_FILTER_SUPPORTING;
+    return fc_run_item(run, FC_TAG_FILTER, fc_span(&mark, sizeof mark), docs);
+}
+
 /* Removes a signer's copies of other providers' sizes, which do not take its country. */
 static enum fc_err remove_listed_copies(const struct feeds *feeds,
                                         const struct fc_certificate *signer, struct fc_docs *theirs)
@@ -697,6 +703,14 @@ static enum fc_err locate_all(struct fc_search_run *run, struct fc_places *place
         err = locate_provider(run, places, range, rest);
         i += range.count;
     }
+    /* A register's row or an address says nothing about where the member that keeps it is. */
+    struct fc_docs *supporting = fc_docs_create();
+    if (err == FC_OK)
+        err = supporting ? add_supporting(run, supporting) : FC_E_NOMEM;
+    if (err == FC_OK)
+        fc_docs_minus(rest, supporting);
+    fc_docs_destroy(supporting);
+
     struct feeds feeds = {run, places, rest, fc_docs_create()};
     if (err == FC_OK)
         err = feeds.listed ? add_marked(run, FC_ORIGIN_MARK_LISTED, feeds.listed) : FC_E_NOMEM;

@@ -125,6 +125,7 @@ struct fc_search_run {
     uint32_t first_tailed;       /* the first chunk with tail rows, if `knows_tails` */
     bool knows_tails;
     struct fc_docs *seen, *found;
+    struct fc_docs *supporting, *off_sale; /* see store/search/run/steps/tiers.h */
     struct fc_verdict_sets verdicts;
     struct fc_docs *base; /* matches without the search box words; NULL: there are no such words */
     struct fc_docs *needs[FC_EXPANSION_WORDS_MAX]; /* the matches of each of those words */

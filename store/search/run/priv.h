@@ -29,9 +29,6 @@ FC_MUST_USE enum fc_err fc_run_tally(struct fc_search_run *run, struct fc_tally 
 /* Documents with a value of a field that is a facet. */
 FC_MUST_USE enum fc_err fc_run_facet(struct fc_search_run *run, enum fc_query_field field,
                                      struct fc_span value, struct fc_docs *docs);
-/* The same within one part, in its own numbers. */
-FC_MUST_USE enum fc_err fc_run_part_facet(struct fc_search_run *part, enum fc_facet facet,
-                                          struct fc_span value, struct fc_docs *docs);
 /* Words of a search box: narrows run->found to what has them all, or what means the same. */
 FC_MUST_USE enum fc_err fc_run_typed(struct fc_search_run *run);
 /* Adds to the places of `unit` behind the first FC_TIERS what says a concept in any language; with
@@ -132,6 +129,13 @@ FC_MUST_USE enum fc_err fc_run_offers_open(struct fc_search_run *run);
  * `facet` is one for which fc_facet_is_attested holds. */
 FC_MUST_USE enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet,
                                         struct fc_span text, struct fc_docs *docs);
+/* Prepares a query of the periods for a facet. It borrows `doubtful`, which the caller finishes. */
+struct fc_periods_query;
+FC_MUST_USE enum fc_err fc_run_periods_query(struct fc_search_run *run, enum fc_facet facet,
+                                             struct fc_buf *doubtful, struct fc_periods_query *out);
+
+/* -- attested_counts.c ------------------------------------------------------------------------- */
+
 /* Counts a part's share of what is found by those facets. For CERTIFIED, it adds the documents that
  * are not counted for a claim. */
 FC_MUST_USE enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet,
@@ -168,6 +172,9 @@ FC_MUST_USE enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc
 
 /* -- filter_lookups.c -------------------------------------------------------------------------- */
 
+/* Adds the documents with a value of the facet `state`, which is given in lower case. */
+FC_MUST_USE enum fc_err fc_run_state(struct fc_search_run *run, struct fc_span state,
+                                     struct fc_docs *docs);
 /* Adds the documents that have this value, or have it as another name, and no others. */
 FC_MUST_USE enum fc_err fc_run_named_value(struct fc_search_run *run, enum fc_facet facet,
                                            struct fc_span text, struct fc_docs *docs);
@@ -204,11 +211,26 @@ FC_MUST_USE enum fc_err fc_run_judge_flavours(struct fc_search_run *run, const s
 void fc_run_measure_distance(const struct fc_search_run *run, struct fc_point site, struct fc_query_hit *hit);
 FC_MUST_USE enum fc_err fc_run_count_attributes(struct fc_search_run *run);
 
-/* -- outdated.c -------------------------------------------------------------------------------- */
+/* -- on_sale.c --------------------------------------------------------------------------------- */
 
-/* Sets `docs`, which must be empty, to those of `among` that are not current. */
+/* Sets `docs`, which must be empty, to those of `among` that cannot be bought today. */
+FC_MUST_USE enum fc_err fc_run_off_sale(struct fc_search_run *part, const struct fc_docs *among,
+                                        struct fc_docs *docs);
+
+/* The same, and also those that a buyer should not rely on: the deprecated, the contested, and those
+ * from a stale price list. */
 FC_MUST_USE enum fc_err fc_run_outdated(struct fc_search_run *part, const struct fc_docs *among,
                                         struct fc_docs *docs);
+
+/* Adds the sizes whose service has ended, or is revoked or taken down. */
+FC_MUST_USE enum fc_err fc_run_sizes_of_gone_services(struct fc_search_run *part,
+                                                      struct fc_docs *docs);
+
+/* Adds the documents that have this value of the facet `lifecycle` today, and corrects its counts. */
+FC_MUST_USE enum fc_err fc_run_lifecycle(struct fc_search_run *part, struct fc_span value,
+                                         struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_run_recount_lifecycle(struct fc_search_run *part,
+                                                 struct fc_tally *tally);
 
 /* -- price_filters.c --------------------------------------------------------------------------- */
 

@@ -264,7 +264,8 @@ enum fc_err fc_service_ask(struct fc_call *call)
     enum fc_err err = call->in.err;
     for (uint32_t i = 0; i < declined && err == FC_OK; i++)
         err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
-    uint64_t level = call->arguments > 8 ? fc_unpack_uint(&call->in, FC_ASK_COSTS) : 0;
+    uint64_t level = call->arguments > 8 ? fc_unpack_uint(&call->in, FC_ASK_WITHOUT_SUPPORTING) : 0;
+    query.hide_supporting = level == FC_ASK_WITHOUT_SUPPORTING;
     if (level >= FC_ASK_COSTS) {
         query.collapse = (enum fc_collapse)fc_unpack_uint(&call->in, FC_COLLAPSE_AUTO);
         for (uint32_t left = fc_unpack_array(&call->in, 0, 32); left > 0; left--)

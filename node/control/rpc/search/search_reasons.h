@@ -20,6 +20,8 @@ enum fc_ask_level {
      * the names of the attributes to count. Their counts follow the facets', with a name after the
      * number 0. */
     FC_ASK_COSTS,
+    /* The same, but supporting entries are left out unless the query asks for them. */
+    FC_ASK_WITHOUT_SUPPORTING,
 };
 
 void fc_reasons_pack(struct fc_buf *out, const struct fc_query_reason *reasons, uint32_t count);

@@ -45,9 +45,8 @@ enum fc_err fc_run_offers_open(struct fc_search_run *run)
     return err;
 }
 
-/* The query borrows `doubtful`, which the caller finishes. */
-static enum fc_err make_periods_query(struct fc_search_run *run, enum fc_facet facet,
-                                      struct fc_buf *doubtful, struct fc_periods_query *out)
+enum fc_err fc_run_periods_query(struct fc_search_run *run, enum fc_facet facet,
+                                 struct fc_buf *doubtful, struct fc_periods_query *out)
 {
     enum fc_err err = FC_OK;
     if (!run->has_periods)
@@ -76,62 +75,9 @@ enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, stru
     struct fc_buf doubtful = {0};
     if (!scheme)
         return FC_OK;
-    enum fc_err err = make_periods_query(run, facet, &doubtful, &query);
+    enum fc_err err = fc_run_periods_query(run, facet, &doubtful, &query);
     if (err == FC_OK)
         err = fc_periods_find_attested(&query, scheme, docs);
-    fc_buf_finish(&doubtful);
-    return err;
-}
-
-struct counter {
-    struct fc_search_run *run;
-    enum fc_facet facet;
-    struct fc_tally *tally;
-};
-
-/* Removes the documents that are already counted for their own valid claim to the scheme. A claim
- * is a certificate that the offer itself states. fc_run_item looks up the documents with such a
- * claim, and fc_run_drop_lapsed removes those whose claim is not valid now. */
-static enum fc_err drop_claimed(struct fc_search_run *run, struct fc_span code,
-                                struct fc_docs *docs)
-{
-    struct fc_docs *claimed = fc_docs_create();
-    if (!claimed)
-        return FC_E_NOMEM;
-    enum fc_err err = fc_run_item(run, FC_TAG_FACET + FC_FACET_CERTIFIED, code, claimed);
-    if (err == FC_OK && fc_docs_count_and(claimed, docs) > 0)
-        err = fc_run_drop_lapsed(run, code, claimed);
-    fc_docs_minus(docs, claimed);
-    fc_docs_destroy(claimed);
-    return err;
-}
-
-/* Counts the matches among `docs`, which are attested for the scheme. The facet `certified` covers
- * both claims and attestations, and must not count a document twice. */
-static enum fc_err count_scheme(void *ctx, const struct fc_code *scheme, const struct fc_docs *docs)
-{
-    const struct counter *counter = ctx;
-    const struct fc_span code = fc_span_str(scheme->code);
-    struct fc_docs *found = fc_docs_and_of(docs, counter->run->found);
-    enum fc_err err = found ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && counter->facet == FC_FACET_CERTIFIED && fc_docs_count(found) > 0)
-        err = drop_claimed(counter->run, code, found);
-    if (err == FC_OK)
-        err = fc_tally_text(counter->tally, code, fc_docs_count(found));
-    fc_docs_destroy(found);
-    return err;
-}
-
-/* Adds to `tally`, for each scheme, the number of matches (`run->found`) that are attested for
- * it. */
-enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet,
-                                  struct fc_tally *tally)
-{
-    struct fc_periods_query query;
-    struct fc_buf doubtful = {0};
-    enum fc_err err = make_periods_query(run, facet, &doubtful, &query);
-    if (err == FC_OK)
-        err = fc_periods_each(&query, count_scheme, &(struct counter){run, facet, tally});
     fc_buf_finish(&doubtful);
     return err;
 }

@@ -447,6 +447,8 @@ static enum fc_err count_waiting(struct fc_search_run *run, enum fc_facet facet,
     enum fc_err err = count_pending(run, facet, tally);
     if (err == FC_OK && facet == FC_FACET_COUNTRY)
         err = count_located(run, tally);
+    if (err == FC_OK && facet == FC_FACET_LIFECYCLE)
+        err = fc_run_recount_lifecycle(run, tally);
     if (err == FC_OK && facet == FC_FACET_PRICE)
         err = fc_run_recount_prices(run, tally);
     if (err == FC_OK && facet == FC_FACET_CERTIFIED)

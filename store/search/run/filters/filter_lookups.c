@@ -79,3 +79,24 @@ enum fc_err fc_run_cached_filter(struct fc_search_run *part, struct fc_span key,
     fc_docs_destroy(found[0]);
     return err;
 }
+
+static enum fc_err add_contested(struct fc_search_run *run, struct fc_docs *docs)
+{
+    const uint8_t prefix[2] = {FC_INDEX_SET, FC_SET_CONTESTED};
+    for (uint32_t i = 0; i < run->pending_count; i++)
+        if (run->pending[i].contested)
+            fc_docs_add(docs, run->pending[i].doc);
+    return fc_index_docs_all(run->txn, fc_span(prefix, sizeof prefix), docs);
+}
+
+enum fc_err fc_run_state(struct fc_search_run *run, struct fc_span state, struct fc_docs *docs)
+{
+    if (fc_span_eq(state, fc_span_str("contested")))
+        return add_contested(run, docs);
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        const char *name = fc_status_name(run->pending[i].terms.status);
+        if (name && fc_span_eq(state, fc_span_str(name)))
+            fc_docs_add(docs, run->pending[i].doc);
+    }
+    return fc_run_item(run, FC_TAG_FACET + FC_FACET_STATE, state, docs);
+}

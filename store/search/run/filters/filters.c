@@ -248,6 +248,8 @@ enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
         return fc_run_any_place(run, facet, value, docs);
     if (facet == FC_FACET_PRICE)
         return fc_run_price_class(run, value, docs);
+    if (facet == FC_FACET_LIFECYCLE)
+        return fc_run_lifecycle(run, value, docs);
     if (facet == FC_FACET_CERTIFIED)
         return add_certified(run, value, docs);
     if (fc_facet_is_attested(facet))

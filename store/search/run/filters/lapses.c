@@ -4,8 +4,10 @@
  * has an extra term for each "lapse": a range of days in which it has no valid certificate of that
  * scheme (store/index/analyser/certificate_terms.c). A certificate for 2025 gives two: one from
  * INT32_MIN to the end of 2024, and one from 2026 to INT32_MAX. A search subtracts the documents
- * with a lapse that includes today. */
+ * with a lapse that includes today, and those whose certificates an issuer has withdrawn. */
+#include "store/derived/offers/tables/withdrawn_claims.h"
 #include "store/index/analyser/filter_values.h"
+#include "store/model/codes/schemes.h"
 #include "store/search/run/priv.h"
 
 /* A current lapse of a pending document: one that is not merged into the index's rows yet. */
@@ -62,6 +64,29 @@ static enum fc_err add_merged_lapses(struct fc_search_run *run, uint32_t chunk,
     return fc_kv_scan_end(&scan);
 }
 
+/* A withdrawal that names only the provider does not count beside a current attestation of it, as
+ * in fc_attestations_find_withdrawal. An offer that is attested itself passes the filter anyway. */
+static enum fc_err add_withdrawn(struct fc_search_run *run, struct fc_span name,
+                                 struct fc_docs *docs)
+{
+    const struct fc_code *scheme = fc_scheme_find_exact(name);
+    if (!scheme)
+        return FC_OK;
+    struct fc_docs *of_provider = fc_docs_create();
+    struct fc_docs *confirmed = fc_docs_create();
+    enum fc_err err = FC_E_NOMEM;
+    if (of_provider && confirmed)
+        err = fc_withdrawn_claims_find(run->txn, scheme, docs, of_provider);
+    if (err == FC_OK && fc_docs_count(of_provider) > 0) {
+        err = fc_run_attested(run, FC_FACET_PROVIDER_ATTESTED, name, confirmed);
+        fc_docs_minus(of_provider, confirmed);
+        fc_docs_or(docs, of_provider);
+    }
+    fc_docs_destroy(of_provider);
+    fc_docs_destroy(confirmed);
+    return err;
+}
+
 /* Adds the documents whose certificates of this name are all invalid now. `pending` comes from
  * list_pending_lapses. */
 static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
@@ -86,7 +111,9 @@ static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
     for (size_t i = 0; i < pending.len / sizeof *list; i++)
         if (list[i].scheme == scheme)
             fc_docs_add(docs, list[i].doc);
-    return err;
+    if (err != FC_OK)
+        return err;
+    return add_withdrawn(run, name, docs);
 }
 
 /* Removes from `docs` those that have no certificate of this name that is valid now. */

@@ -5,6 +5,7 @@
 #include "store/model/document/country_set.h"
 #include "store/search/read/names.h"
 #include "store/search/read/places.h"
+#include "store/search/read/renamed.h"
 #include "store/search/run/priv.h"
 
 static enum fc_err equal_provider(struct fc_search_run *run, struct fc_span value,
@@ -12,16 +13,8 @@ static enum fc_err equal_provider(struct fc_search_run *run, struct fc_span valu
 {
     uint8_t item[FC_INDEX_EQUAL_BYTES];
     fc_index_equal_term(value, item);
-    return fc_run_item(run, FC_TIER_PROVIDER, fc_span(item, sizeof item), docs);
-}
-
-static enum fc_err contested_docs(struct fc_search_run *run, struct fc_docs *docs)
-{
-    const uint8_t prefix[2] = {FC_INDEX_SET, FC_SET_CONTESTED};
-    for (uint32_t i = 0; i < run->pending_count; i++)
-        if (run->pending[i].contested)
-            fc_docs_add(docs, run->pending[i].doc);
-    return fc_index_docs_all(run->txn, fc_span(prefix, sizeof prefix), docs);
+    enum fc_err err = fc_run_item(run, FC_TIER_PROVIDER, fc_span(item, sizeof item), docs);
+    return err == FC_OK ? fc_run_renamed_to(run, value, docs) : err;
 }
 
 static enum fc_err facet_docs(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
@@ -31,13 +24,8 @@ static enum fc_err facet_docs(struct fc_search_run *run, enum fc_facet facet, st
     struct fc_span item = fc_span(kept, fc_index_facet_value(facet, value, kept));
     if (item.len == 0)
         return FC_OK;
-    if (facet == FC_FACET_STATE && fc_span_eq(item, fc_span_str("contested")))
-        return contested_docs(run, docs);
-    for (uint32_t i = 0; facet == FC_FACET_STATE && i < run->pending_count; i++) {
-        const char *name = fc_status_name(run->pending[i].terms.status);
-        if (name && fc_span_eq(item, fc_span_str(name)))
-            fc_docs_add(docs, run->pending[i].doc);
-    }
+    if (facet == FC_FACET_STATE)
+        return fc_run_state(run, item, docs);
     return fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), item, docs);
 }
 
@@ -133,8 +121,8 @@ struct facet_value {
     struct fc_span value;
 };
 
-enum fc_err fc_run_part_facet(struct fc_search_run *part, enum fc_facet facet, struct fc_span value,
-                              struct fc_docs *docs)
+static enum fc_err part_facet_docs(struct fc_search_run *part, enum fc_facet facet,
+                                   struct fc_span value, struct fc_docs *docs)
 {
     return fc_facets[facet].form != FC_FACET_AS_FOLDED
                ? fc_run_filter_value(part, facet, value, docs)
@@ -145,7 +133,7 @@ static enum fc_err facet_value_docs(struct fc_search_run *run, const void *ctx,
                                     struct fc_docs *docs)
 {
     const struct facet_value *wanted = ctx;
-    return fc_run_part_facet(run, wanted->facet, wanted->value, docs);
+    return part_facet_docs(run, wanted->facet, wanted->value, docs);
 }
 
 enum fc_err fc_run_facet(struct fc_search_run *run, enum fc_query_field field, struct fc_span value,

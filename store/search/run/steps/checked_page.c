@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/search/run/phrases.h"
+#include "store/search/run/steps/tiers.h"
 
 /* Each batch of candidates costs a sort, so batches grow quickly. */
 enum { BATCH_GROWTH = 4, LARGE_BATCH = 4096 };
@@ -11,7 +12,10 @@ enum fc_err fc_page_start_after(struct fc_search_run *run, struct fc_ranked last
                                 struct fc_page_start *start)
 {
     const enum fc_query_sort sort = run->query->sort;
-    *start = (struct fc_page_start){.given = true, .score = last.score, .doc = last.doc};
+    *start = (struct fc_page_start){.given = true,
+                                    .tier = (uint8_t)fc_run_tier_of(run, last.doc),
+                                    .score = last.score,
+                                    .doc = last.doc};
     if (sort != FC_QUERY_NAME_UP && sort != FC_QUERY_NAME_DOWN)
         return FC_OK;
     return fc_run_name_cursor(run, last.doc, &start->name);
@@ -50,7 +54,7 @@ static enum fc_err check_in_order(struct fc_search_run *run, fc_page_finder *fin
     uint32_t batch = page->wanted, count = 0;
     for (bool is_first = true; err == FC_OK; is_first = false) {
         batch = batch < largest / BATCH_GROWTH ? batch * BATCH_GROWTH : largest;
-        err = fc_run_joint_page(run, find, &start, batch, candidates, &count);
+        err = fc_run_tiered_page(run, find, &start, batch, candidates, &count);
         if (err == FC_OK)
             err = take_candidates(run, candidates, count, is_first, page);
         if (err != FC_OK || page->has_more || count < batch)
@@ -69,7 +73,7 @@ enum fc_err fc_checked_page_find(struct fc_search_run *run, fc_page_finder *find
     if (fc_phrases_any_unchecked(run, run->found))
         return check_in_order(run, find, start, page);
     const enum fc_err err =
-        fc_run_joint_page(run, find, &start, page->wanted, page->list, &page->count);
+        fc_run_tiered_page(run, find, &start, page->wanted, page->list, &page->count);
     page->has_more = err == FC_OK && page->count == page->wanted;
     if (page->has_more)
         page->last = page->list[--page->count - 1];

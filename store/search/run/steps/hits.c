@@ -9,6 +9,7 @@
 #include "store/search/read/places.h"
 #include "store/search/run/phrases.h"
 #include "store/search/run/priv.h"
+#include "store/search/run/steps/tiers.h"
 #include "store/search/views/arrival.h"
 #include "store/search/views/joint_page.h"
 #include "store/util/quick_hash.h"
@@ -306,7 +307,8 @@ static enum fc_err find_country(struct fc_search_run *run, const struct page *pa
 {
     enum fc_err err = fc_run_place_country(run, provider, page->generation, &hit->country);
     hit->country_from = hit->country.len > 0 ? FC_SAID_PROVIDER : FC_SAID_NOWHERE;
-    if (err != FC_OK || hit->country.len > 0 || !page->is_member || hit->is_listed_copy)
+    if (err != FC_OK || hit->country.len > 0 || !page->is_member || hit->is_listed_copy ||
+        fc_docs_has(run->joint->supporting, hit->doc))
         return err;
     hit->country = fc_run_one_line(run, page->who.certificate->certificate.country);
     hit->country_from = hit->country.len > 0 ? FC_SAID_MEMBER : FC_SAID_NOWHERE;
@@ -365,6 +367,9 @@ static enum fc_err tell(struct fc_search_run *run, const struct fc_index_doc *pl
     err = fc_run_hit_origin(page->part, cached, &page->marks, hit);
     if (err == FC_OK)
         err = find_provider(page->part, page, provider, named, hit);
+    if (err == FC_OK && hit->origin == FC_OFFER_OWN &&
+        fc_origin_is_former_name(&page->marks, hit->member, hit->provider))
+        hit->provider = fc_run_one_line(run, hit->member);
     if (err == FC_OK && hit->country.len == 0 && hit->kind.len > 0)
         err = find_country(page->part, page, provider, hit);
     /* Looking up the provider may have evicted it from the cache. */
@@ -595,19 +600,21 @@ static uint32_t fit(const struct fc_query_hit *hit)
            IN_TEXT * adjacent_matches(&hit->snippet);
 }
 
-static bool are_tied(const struct fc_query_hit *a, const struct fc_query_hit *b)
+static bool are_tied(const struct fc_search_run *run, const struct fc_query_hit *a,
+                     const struct fc_query_hit *b)
 {
-    return a->score == b->score && a->partial == b->partial;
+    return a->score == b->score && a->partial == b->partial &&
+           fc_run_tier_of(run, a->doc) == fc_run_tier_of(run, b->doc);
 }
 
 /* Orders the hits of a page that have equal scores; their texts and reasons must be set. */
-static void order_ties(struct fc_query_hit *hits, uint32_t count)
+static void order_ties(const struct fc_search_run *run, struct fc_query_hit *hits, uint32_t count)
 {
     uint32_t fits[FC_QUERY_LIMIT_MAX];
     for (uint32_t i = 0; i < count && i < FC_QUERY_LIMIT_MAX; i++) {
         struct fc_query_hit hit = hits[i];
         uint32_t own = fit(&hit), k = i;
-        for (; k > 0 && own > fits[k - 1] && are_tied(&hit, &hits[k - 1]); k--) {
+        for (; k > 0 && own > fits[k - 1] && are_tied(run, &hit, &hits[k - 1]); k--) {
             hits[k] = hits[k - 1];
             fits[k] = fits[k - 1];
         }
@@ -640,7 +647,7 @@ enum fc_err fc_run_hits(struct fc_search_run *run, struct fc_ranked *ranked, uin
     for (uint32_t i = run->whole; i < count && err == FC_OK; i++)
         hits[i].partial = true;
     if (run->query->sort == FC_QUERY_BEST && run->unit_count > 0 && run->query->snippets)
-        order_ties(hits, count);
+        order_ties(run, hits, count);
     run->result->hits = hits;
     run->result->hit_count = count;
     fc_run_text_finish(&page.text);

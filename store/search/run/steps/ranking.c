@@ -3,6 +3,7 @@
 
 #include "store/search/read/sort_by_name.h"
 #include "store/search/run/steps/checked_page.h"
+#include "store/search/run/steps/tiers.h"
 #include "store/search/run/phrases.h"
 #include "store/search/run/priv.h"
 #include "store/search/views/joint_page.h"
@@ -68,7 +69,7 @@ static enum fc_err write_cursor(const struct fc_search_run *run, const struct fc
     uint8_t bytes[CURSOR_BYTES_MAX];
     char text[2 * CURSOR_BYTES_MAX + 1];
     size_t len = CURSOR_HEAD;
-    bytes[0] = 1;
+    bytes[0] = 1 + cursor->tier;
     bytes[1] = (uint8_t)(by_name(run->query->sort) ? cursor->name.len : run->unit_count);
     fc_put_be64(bytes + 2, run->epoch);
     fc_put_be64(bytes + 10, identify(run->query));
@@ -100,12 +101,13 @@ static enum fc_err read_cursor(struct fc_search_run *run, struct fc_page_start *
     memcpy(text, run->query->cursor.data, 2 * len);
     text[2 * len] = '\0';
     size_t tail = len - CURSOR_HEAD;
-    if (fc_unhex(text, bytes, len) != FC_OK || bytes[0] != 1)
+    if (fc_unhex(text, bytes, len) != FC_OK || bytes[0] < 1 || bytes[0] > FC_RESULT_TIERS)
         return FC_E_FORMAT;
     if (fc_get_be64(bytes + 2) != run->epoch || fc_get_be64(bytes + 10) != identify(run->query) ||
         tail != (by_name(run->query->sort) ? bytes[1] : 2u * run->unit_count))
         return FC_E_STALE;
     cursor->given = true;
+    cursor->tier = bytes[0] - 1;
     cursor->score = fc_get_be32(bytes + 18);
     cursor->doc = fc_get_be32(bytes + 22);
     if (fc_run_part_of(run, cursor->doc) >= run->part_count)
@@ -505,6 +507,7 @@ static enum fc_err run_filler_candidates(struct fc_search_run *run, struct fc_do
     }
     fc_docs_and(docs, run->base);
     fc_docs_minus(docs, run->found);
+    fc_docs_minus(docs, run->supporting); /* they would take the few places from offers */
     return err;
 }
 
@@ -561,6 +564,8 @@ enum fc_err fc_run_page(struct fc_search_run *run, struct fc_ranked **page, uint
     *count = 0;
     *page = NULL;
     enum fc_err err = read_cursor(run, &cursor);
+    if (err == FC_OK && limit > 0)
+        err = fc_run_find_off_sale(run);
     if (err != FC_OK || limit == 0)
         return err;
     *page = calloc(2 * (size_t)wanted, sizeof **page);

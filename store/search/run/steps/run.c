@@ -20,6 +20,7 @@
 #include "store/search/run/steps/collapse.h"
 #include "store/search/run/phrases.h"
 #include "store/search/run/priv.h"
+#include "store/search/run/steps/tiers.h"
 #include "store/search/run/subset.h"
 #include "store/search/thesaurus/slot.h"
 #include "store/search/views/duplicate_offers.h"
@@ -204,29 +205,13 @@ static bool asks_for_supporting(const struct fc_query *query)
     return false;
 }
 
-static enum fc_err add_supporting(struct fc_search_run *part, const void *ctx, struct fc_docs *docs)
-{
-    (void)ctx;
-    return fc_run_filter_term(part, FC_FILTER_SUPPORTING, (struct fc_span){0}, docs);
-}
-
-static enum fc_err drop_supporting(struct fc_search_run *run)
-{
-    struct fc_docs *supporting = fc_docs_create();
-    const enum fc_err err =
-        supporting ? fc_run_gather(run, add_supporting, NULL, supporting) : FC_E_NOMEM;
-    fc_docs_minus(run->found, supporting);
-    fc_docs_destroy(supporting);
-    return err;
-}
-
 static enum fc_err find(struct fc_search_run *run, const struct fc_docs *within)
 {
     run->found = within ? fc_docs_and_of(run->seen, within) : fc_docs_copy(run->seen);
-    enum fc_err err = run->found ? FC_OK : FC_E_NOMEM;
+    enum fc_err err = run->found ? fc_run_find_supporting(run) : FC_E_NOMEM;
     bool typed = false;
     if (err == FC_OK && run->query->hide_supporting && !asks_for_supporting(run->query))
-        err = drop_supporting(run);
+        fc_docs_minus(run->found, run->supporting);
     for (uint16_t i = 0; i < run->query->clause_count && err == FC_OK; i++) {
         const struct fc_query_clause *clause = &run->query->clauses[i];
         if (clause->instead && !typed) {
@@ -463,6 +448,8 @@ static void finish(struct fc_search_run *run)
     fc_docs_destroy(run->found);
     fc_docs_destroy(run->open);
     fc_docs_destroy(run->nobodys);
+    fc_docs_destroy(run->supporting);
+    fc_docs_destroy(run->off_sale);
     fc_docs_destroy(run->other_currencies);
     fc_dated_prices_destroy(run->dated_prices);
     for (unsigned facet = 0; facet < FC_FACETS; facet++)

@@ -39,7 +39,7 @@ static void describe(const char *members, struct fc_buf *filters, struct fc_buf 
         if (json.data[i] == '\'')
             json.data[i] = '"';
     assert_int_equal(fc_document_describe(fc_buf_span(&json), &document, NULL), FC_OK);
-    fc_desc_buyer_filters(&document.about, new_year_2027_ms, filters);
+    fc_desc_buyer_filters(&document.about, FC_STATUS_ACTIVE, new_year_2027_ms, filters);
     for (uint32_t i = 0; i < document.about.not_understood.count; i++) {
         const struct fc_desc_unread *item = &document.about.not_understood.items[i];
         fc_buf_format(unread, "%s %s=%s;", fc_unread_fact_name(item->fact), item->path, item->text);
