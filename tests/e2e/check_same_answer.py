@@ -1,18 +1,18 @@
 """Asks each interface about the offers of awkward_offers.py, and prints every wrong answer.
+standing_answers.py does the same for those of standing_offers.py.
 
 The environment has FEDCAT, FEDCAT_HOME, NODE, the shop's TOKEN, and the URL of the graph STORE.
 """
 import csv
-import html
 import io
 import json
 import os
 import re
-import subprocess
 import sys
-import urllib.request
 from xml.etree import ElementTree
 
+import standing_answers
+from ask_node import api, command, fetch, same, text_of, tool, wrong
 from awkward_offers import MARKS, OFFERS
 
 NAMES = sorted(MARKS["offers"])
@@ -25,39 +25,11 @@ STATES = {"current": ["current"], "withdrawn": ["ended"], "disowned": ["ended"],
 # The marks that the register's rows need, which are entries of their own.
 ROWS = {f"{ISO}: Vault current": [], f"{ISO}: Vault withdrawn": ["withdrawn"],
         f"{ISO}: Vault expired": ["expired"]}
-wrong = []
 
 
-def same(where, got, wanted):
-    if got != wanted:
-        wrong.append(f"{where}: {got!r} instead of {wanted!r}")
-
-
-def fetch(path, body=None, **headers):
-    url = path if path.startswith("http") else os.environ["NODE"] + path.replace(" ", "+")
-    request = urllib.request.Request(url, json.dumps(body).encode() if body else None,
-                                     {"Content-Type": "application/json", **headers})
-    with urllib.request.urlopen(request) as response:
-        return response.read().decode()
-
-
-def api(path, body=None):
-    return json.loads(fetch(path, body))
-
-
-def command(*words):
-    return subprocess.run([os.environ["FEDCAT"], *words], check=True, text=True,
-                          stdout=subprocess.PIPE).stdout
-
-
-def tool(name, **arguments):
-    return api("/mcp", {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {
-        "name": name, "arguments": arguments}})["result"]["structuredContent"]
-
-
-def by_name(where, items, text_of=str, names=NAMES):
+def by_name(where, items, title_of=str, names=NAMES):
     """Finds each offer's item, by the first title in its text."""
-    titles = ((re.search(r"Vault (\w+)", text_of(item)), item) for item in items)
+    titles = ((re.search(r"Vault (\w+)", title_of(item)), item) for item in items)
     found = {title[1]: item for title, item in titles if title}
     same(f"{where} lists", sorted(found), sorted(names))
     return found
@@ -124,9 +96,6 @@ def check_row_marks(where, marks):
 
 
 def page(hits):
-    def text_of(markup):
-        return html.unescape(re.sub("<[^>]*>", " ", markup))
-
     cards = fetch(f"/search?q={QUERY}").split('<li class="card hit">')[1:]
     for name, card in by_name("search page", cards, text_of).items():
         check_text("search page", name, text_of(card.split("</ol>")[0]), False)
@@ -167,7 +136,7 @@ def mcp(hits):
         same(f"get_entry, {name}: attested", about.get("attestations", []), attested.get(name, []))
         same(f"get_entry, {name}: certified", about.get("certifications", []),
              {**attested, "claimed": ["ISO 27001"]}.get(name, []))
-    rows = [it for it in tool("search", query="name:vault", limit=50)["hits"]
+    rows = [it for it in tool("search", query="name:vault", limit=50, supporting=True)["hits"]
             if it["title"] in ROWS]
     check_row_marks("MCP search", {it["title"]: it.get("warnings", []) for it in rows})
     check_row_marks("get_entry", {
@@ -283,6 +252,7 @@ def main():
         same(f"/v1/search, {name}: signer", hit["participant_name"], signer_of(name))
     for interface in page, v1, commands, mcp, feeds, sheet, dcat, sparql, ckan, dataspace, xfsc:
         interface(hits)
+    standing_answers.check()
     sys.exit("\n".join(wrong) or 0)
 
 

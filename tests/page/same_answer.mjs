@@ -1,13 +1,16 @@
 /* The page and its downloads show no ended, unverified or copied fact without its mark.
- *   argv: URL MARKS     MARKS: the file marks.json of tests/e2e/awkward_offers.py */
+ *   argv: URL MARKS STANDING
+ *   MARKS is marks.json of tests/e2e/awkward_offers.py, STANDING standing.json of standing_offers.py */
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { chromium } from "playwright-core";
 
-const [base, marksFile] = process.argv.slice(2);
+const [base, marksFile, standingFile] = process.argv.slice(2);
 const marks = JSON.parse(readFileSync(marksFile, "utf8"));
+const standing = JSON.parse(readFileSync(standingFile, "utf8"));
 const names = Object.keys(marks.offers);
 const QUERY = "q=name:vault+kind:service";
+const RESULT = ":is(.hit, table.machines tbody tr)";
 const wrong = [];
 
 /* Each fact is there with its mark, and nowhere without it. */
@@ -53,16 +56,17 @@ async function results(page) {
 }
 
 /* The page also shows the original document, and cards of other offers, which are left out here. */
+async function entryMarkup(page, hit) {
+  await open(page, hit.page, "dl.facts");
+  return page.locator("main").evaluate((main) => {
+    const copy = main.cloneNode(true);
+    for (const other of copy.querySelectorAll("pre.code, [aria-labelledby=others]")) other.remove();
+    return copy.innerHTML;
+  });
+}
+
 async function entries(page, hits) {
-  for (const name of names) {
-    await open(page, hits[name].page, "dl.facts");
-    const markup = await page.locator("main").evaluate((main) => {
-      const copy = main.cloneNode(true);
-      for (const other of copy.querySelectorAll("pre.code, [aria-labelledby=others]")) other.remove();
-      return copy.innerHTML;
-    });
-    checkText("entry", name, withoutTags(markup), true);
-  }
+  for (const name of names) checkText("entry", name, withoutTags(await entryMarkup(page, hits[name])), true);
 }
 
 /* Each offer is compared with the current one, and is the table's second column of values. */
@@ -75,6 +79,59 @@ async function comparisons(page, hits) {
     const rows = await download(page, page.getByRole("button", { name: "As a table" }));
     checkText("comparison's CSV", name, rows.map((it) => it[2]).join(" "), false);
   }
+}
+
+function same(where, got, wanted) {
+  const [left, right] = [got, wanted].map((it) => JSON.stringify(it));
+  if (left !== right) wrong.push(`${where}: ${left} instead of ${right}`);
+}
+
+const badgesIn = (markup) => [...markup.matchAll(/class="badge[^>]*>([^<]*)/g)].map((it) => it[1]);
+
+/* `labels` are the badges or the cells that may word a warning. */
+function checkStanding(where, name, shown, labels) {
+  const { wording, warning } = standing.offers[name];
+  const text = shown.replace(/[\s|:()]+/g, " ");
+  for (const [pattern, isWanted] of Object.entries(wording))
+    if (new RegExp(pattern).test(text) !== isWanted)
+      wrong.push(`${where}, ${name}: ${isWanted ? "lacks" : "has"} "${pattern}"`);
+  const warnings = Object.keys(standing.badges).filter((it) => labels.includes(standing.badges[it]));
+  same(`${where}, ${name}: warnings`, warnings, warning ? [warning] : []);
+}
+
+/* One search for each offer, because the page would fold the sizes of a service into one hit. */
+async function standingOfOffers(page) {
+  const found = await (await fetch(`${base}/v1/search?q=name:depot+kind:service&limit=50`)).json();
+  const hits = Object.fromEntries(found.hits.map((it) => [it.name.text.replace("Depot ", ""), it]));
+  for (const name of Object.keys(standing.offers)) {
+    await open(page, `/search?q=name:depot+name:${name}`, RESULT);
+    const card = await page.locator(RESULT).first().innerHTML();
+    checkStanding("search", name, withoutTags(card), badgesIn(card));
+    const [, row] = await download(page, page.locator(".taking button").first());
+    checkStanding("search's CSV", name, row.join(" "), row);
+    const entry = await entryMarkup(page, hits[name]);
+    checkStanding("entry", name, withoutTags(entry), badgesIn(entry));
+
+    const chosen = [hits[name === "plain" ? "aging" : "plain"], hits[name]].map((it) => `e=${it.participant}.${it.key_hash}`);
+    await open(page, `/compare?${chosen.join("&")}`, "table.compare");
+    const cells = await page.locator("table.compare tr > :nth-child(3)").all();
+    const column = (await Promise.all(cells.map((it) => it.innerHTML()))).join(" ");
+    checkStanding("comparison", name, withoutTags(column), badgesIn(column));
+    const saved = (await download(page, page.getByRole("button", { name: "As a table" }))).map((it) => it[2]);
+    checkStanding("comparison's CSV", name, saved.join(" "), saved);
+  }
+}
+
+/* The page hides the register's rows, and puts what is not on sale after the dearer offers. */
+async function standingInLists(page) {
+  const titles = async (query) => {
+    await open(page, `/search?q=${query}`, RESULT);
+    return page.locator(`${RESULT} :is(h2, th) a[href^="/entry/"]`).allInnerTexts();
+  };
+  same("search: the register's rows", (await titles("depot")).filter((it) => it.includes("27001")), []);
+  const onSale = (await titles("name:depot+vcpu:stated+sort:price"))
+    .map((it) => standing.offers[it.trim().replace("Depot ", "")].is_on_sale);
+  same("search by price: on sale", onSale.filter((it, at) => it !== onSale[at - 1]), [true, false]);
 }
 
 async function formulas(page) {
@@ -96,6 +153,8 @@ try {
   await results(page);
   await entries(page, hits);
   await comparisons(page, hits);
+  await standingOfOffers(page);
+  await standingInLists(page);
   await formulas(page);
 } finally {
   await browser.close();

@@ -1,11 +1,15 @@
 #!/bin/bash
-# No interface shows an ended, unverified or copied fact without its mark. tests/page/run-same-answer
-# checks the page with JavaScript, and its downloads.
+# No interface shows an ended, unverified or copied fact without its mark, and each knows whose an
+# offer is and whether it is on sale. tests/page/run-same-answer checks the page with JavaScript, and
+# its downloads.
 # shellcheck disable=SC2154 # labels.sh sets e2e
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/awkward_offers.sh
 . "$(dirname "$0")/../awkward_offers.sh"
+# shellcheck source=tests/e2e/standing_offers.sh
+. "$e2e/standing_offers.sh"
 publish_awkward_offers
+publish_standing_offers
 
 port=$(new_port)
 echo "Bearer secret" >header
