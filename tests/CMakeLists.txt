@@ -201,6 +201,10 @@ fc_add_test(robustness_more COMMAND ${here}/robustness/run 5-60 ${robustness} LA
             TIMEOUT 7200)
 fc_add_test(robustness_broken COMMAND ${here}/robustness/self_test broken ${robustness}
             LABELS nightly)
+set(released ${PROJECT_BINARY_DIR}/released/e3d1dcf/fedcat)
+fc_add_test(robustness_e3d1dcf_fails COMMAND ${here}/robustness/self_test e3d1dcf
+            ${robustness} RELEASED=${released} LABELS nightly history)
+set_tests_properties(robustness_e3d1dcf_fails PROPERTIES FIXTURES_REQUIRED e3d1dcf)
 set(released ${PROJECT_BINARY_DIR}/released/fa2405e/fedcat)
 fc_add_test(robustness_fa2405e_fails COMMAND ${here}/robustness/self_test fa2405e
             ${robustness} RELEASED=${released} LABELS nightly history)

@@ -13,6 +13,7 @@ from interfaces import FEEDS, INTERFACES, LIST, SEARCH, Refused
 from machines import Violation
 from model import NO, YES
 from oversight import check_marks, check_unsigned_text, tested
+from services import check_sizes
 
 # A node retries a lost peer at least once a minute, and compares records every two. A task
 # that failed on a full disk is retried after half a minute.
@@ -181,18 +182,21 @@ def check_convergence(federation):
             raise Violation("5 no convergence", f"{node} is not in sync: {status}")
         digests[node] = status["digest"]
         listed = {it["key"] for it in node.get("/v1/nodes")["nodes"]}
+        members = node.get("/v1/participants?limit=100")["participants"]
         found = {
             "the charter": (status["disputed"], status["disputed"] or status["charter_version"]),
             "privacy": node.request("GET", "/v1/participants", quiet=True).status == 401,
-            "revocations": {it["name"]: it["revoked"]
-                            for it in node.get("/v1/participants?limit=100")["participants"]},
+            "names": {it["participant"]: it["name"] for it in members},
+            "revocations": {it["name"]: it["revoked"] for it in members},
             "the nodes": {it.name: it.key in listed for it in federation.nodes
                           if not model.feeds[it.operator].revoked}}
         disputed = bool(federation.rivals)
         wanted = {
             "the charter": (disputed, disputed or federation.charter_version),
             "privacy": model.private,
-            "revocations": {name: bool(feed.revoked) for name, feed in model.feeds.items()},
+            "names": {it.id: it.legal_name for it in federation.participants.values()},
+            "revocations": {it.legal_name: bool(federation.feed(it).revoked)
+                            for it in federation.participants.values()},
             "the nodes": {it.name: not it.dropped_at for it in federation.nodes
                           if not model.feeds[it.operator].revoked}}
         for what in (it for it in wanted if found[it] != wanted[it]):
@@ -209,7 +213,7 @@ def check_convergence(federation):
 
 def check_expiry(federation, node):
     for it in node.get("/v1/participants?limit=100")["participants"]:
-        feed = federation.model.feeds[it["name"]]
+        feed = federation.feed(federation.with_id(it["participant"]))
         if not feed.revoked and (it["state"] == "expired") != bool(feed.expired_at):
             raise Violation("5 certificate has the wrong state", f"{node} has {it}")
 
@@ -238,6 +242,8 @@ def check_answers(federation, thoroughly):
                 seen |= check_list(federation, node, LIST, reader)
         if node.is_at_least(0, 5) and node in thoroughly:
             check_attested(federation, node)
+        if node.is_under_test():
+            check_sizes(federation, node)
         if node.is_under_test() and "parts" not in federation.without:
             check_large_datasets(federation, node, [it for it in federation.providers()
                                                     if node in (*thoroughly, it.signer)])

@@ -72,6 +72,7 @@ class Step:
 class Participant:
     def __init__(self, name, key_name, signer):
         self.name, self.key_name = name, key_name
+        self.legal_name = name  # in its certificate; the test goes on calling it `name`
         self.host = f"{name.lower()}.example"
         self.id = None
         self.signer = signer  # the node that has its feed key; None if it signs offline
@@ -90,6 +91,10 @@ class Participant:
 
     def __repr__(self):
         return self.name
+
+    def argument(self):
+        """What a command calls it. A restored node may not know a new name yet."""
+        return self.name if self.legal_name == self.name else self.id
 
     def forget_harvests(self, nodes):
         """Its feed may have been rolled back, so no source is sure to own an entry."""
@@ -138,8 +143,11 @@ class Node(Machine):
         return {key for key in self.reading_keys if key.participant == participant}
 
     def run(self, *words, quiet=False):
+        words, reader = list(words), None
+        if "--reader" in words:
+            at = words.index("--reader") + 1
+            reader, words[at] = words[at], self.federation.participants[words[at]].argument()
         answer = super().run(*words, quiet=quiet)
-        reader = words[words.index("--reader") + 1] if "--reader" in words else None
         self.federation.witness(self, self.command_line(words), answer.text,
                                 self.keys_of(reader) if reader else
                                 self.reading_keys if "--as" in words else set(), not quiet,
@@ -227,6 +235,7 @@ class Federation:
         self.dead = set()  # Model.dead() when the federation last settled
         self.busy = set()  # the participants that write most
         self.clouds, self.register_keys = {}, set()  # see cloud.py
+        self.services = []  # see services.py
         self.kill_after = None  # for the next writer's node
         self.replaced_hubs = set()
         self.settle_times, self.names = [], 0
@@ -262,6 +271,9 @@ class Federation:
 
     def feed(self, participant):
         return self.model.feeds[participant.name]
+
+    def with_id(self, participant_id):
+        return next(it for it in self.participants.values() if it.id == participant_id)
 
     def new_marker(self, step, participant, key):
         marker = step.marker()
@@ -409,7 +421,8 @@ class Federation:
         """After a recovery, the operator corrects the groups that its report lists."""
         for group, name in sorted(participant.removed_members):
             if group in report:
-                participant.signer.run("group", "remove", group, name, "--as", participant.key_name)
+                participant.signer.run("group", "remove", group, self.participants[name].argument(),
+                                       "--as", participant.key_name)
         participant.removed_members.clear()
         if "group confirm" in report:
             participant.signer.run("group", "confirm", "--as", participant.key_name)
@@ -432,8 +445,9 @@ class Federation:
         return target
 
 
-def identity(name):
-    return ["--name", name, "--country", "FR", "--url", f"https://{name.lower()}.example"]
+def identity(name, legal_name=None):
+    return ["--name", legal_name or name, "--country", "FR",
+            "--url", f"https://{name.lower()}.example"]
 
 
 def key_hash(key):

@@ -131,7 +131,8 @@ def apply(federation, participant):
     """A member's application for a new certificate."""
     node = participant.signer
     federation.touched.add(participant)
-    node.must("apply", "--keys", participant.key_name, *identity(participant.name),
+    node.must("apply", "--keys", participant.key_name,
+              *identity(participant.name, participant.legal_name),
               "--participant", participant.id, "--recovery", participant.recovery_key,
               *(["--node-key", "none"] if node.operator != participant.name else []),
               "-o", "application.fcr")

@@ -220,7 +220,7 @@ def publish_for(writer, step, member):
     federation, group = writer.federation, writer.federation.new_name("circle{}")
     key = f"urn:{group}"
     marker = federation.new_marker(step, writer.participant, key)
-    writer.node.must("group", "new", group, member.name, "--as", writer.participant.key_name)
+    writer.node.must("group", "new", group, member.argument(), "--as", writer.participant.key_name)
     writer.change(("group", group), "done", lambda _: frozenset([member.name]))
     name = federation.site.write("offer.json", json.dumps(document(key, marker)))
     writer.node.must("publish", name, "--for", group, "--as", writer.participant.key_name)
@@ -285,7 +285,7 @@ def impose_feed_key(federation, step):
     for node in tested(federation):
         check_marks(federation, node)
     eventually(ANSWER_SECONDS, check_warning, federation, "imposed_keys", victim.id)
-    provider.signer.must("group", "confirm", victim.name, "--reading-key", key.public,
+    provider.signer.must("group", "confirm", victim.argument(), "--reading-key", key.public,
                          "--as", provider.key_name)
     eventually(ANSWER_SECONDS, check_opens, north, victim, offer, marker)
     north.must("reading-key", "delete", key.public, "--force")

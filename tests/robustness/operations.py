@@ -20,6 +20,7 @@ import recovery
 import sheets
 import snapshots
 import sources
+import standing
 import tokens
 import writes
 from checks import check_strangers, settle
@@ -120,6 +121,7 @@ OPERATIONS = {
     "mirror": (0.5, mirrors.change_mirror),
     "identity": (1, attestations.with_label(mirrors.change_identity)),
     "harvest-register": (1.5, attestations.with_label(mirrors.harvest_register)),
+    "end-service": (2, standing.end_service),
     "group": (7, readers.change_group),
     "replace-reading-key": (2, readers.replace_reading_key),
     "lend-reading-key": (3, readers.lend_reading_key),
@@ -132,6 +134,7 @@ OPERATIONS = {
     "readmit": (2, governance.readmit),
     "expire": (0.7, governance.expire),
     "renew": (1, governance.renew),
+    "rename": (1, standing.rename),
     "leave": (0.4, governance.leave),
     "takedown": (2, governance.take_down_version),
     "local-takedown": (1.5, governance.take_down_locally),

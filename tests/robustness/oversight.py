@@ -50,7 +50,7 @@ def has_cause(federation, participant, mark):
 def check_marks(federation, node):
     """A node that was restored or came later may miss a mark, if a rotation dropped its cause."""
     for listed in node.get("/v1/participants?limit=100")["participants"]:
-        participant, mark = federation.participants[listed["name"]], listed.get("imposed_keys")
+        participant, mark = federation.with_id(listed["participant"]), listed.get("imposed_keys")
         time, witnesses = participant.imposition or (None, ())
         if not mark and node in witnesses and node.restored_at < time:
             raise Violation("7 imposed key is not marked", f"{node} has {listed}")

@@ -18,7 +18,8 @@ def change_group(federation, step):
     else:
         verb = "remove" if members and not step.one_in(3) else "add"
         names = [step.pick(members if verb == "remove" else others)]
-    answer = writer.run("group", verb, group, *names)
+    answer = writer.run("group", verb, group,
+                        *(federation.participants[it].argument() for it in names))
     outcome = answer.outcome
     if verb == "new":
         writer.check_rules(outcome, f"the group {group}")

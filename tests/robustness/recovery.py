@@ -108,7 +108,7 @@ def run_recovery(federation, step, node, words, left_out=()):
         report += answer.text
         disputed = re.findall(r"(\S+)/\S+ was left out: .*fedcat charter pin", answer.text)
         if answer.status == 0 or answer.status == 3 and not disputed and any(
-                it.name in answer.text or it.host in answer.text for it in left_out):
+                it.legal_name in answer.text or it.host in answer.text for it in left_out):
             return report
         if answer.status == 3 and disputed:  # the restore itself is finished
             words = ["takeover", *(word for it in disputed for word in ("--recovery", it)),
@@ -217,7 +217,7 @@ def check_left_out(node, participants, report):
     for it in participants:
         if has_feed_key(node, it):
             raise Violation("4 restore took back a moved participant", f"{it} at {node}")
-        if it.name not in report and it.host not in report:
+        if it.legal_name not in report and it.host not in report:
             raise Violation("4 restore did not name a moved participant", f"{it}:\n{report}")
         node.reading_keys |= reading_keys.listed_keys(it, node)[0]
 
