@@ -8,6 +8,7 @@ from ask_node import api, command, fetch, same, text_of, tool, wrong
 from standing_offers import BADGES, NEW_NAME, OFFERS, RESELLER, SITE, STRANGERS, wording
 
 QUERY = "name:depot kind:service"
+WORDS = "depot", "depot OR lyon"  # one word and several are ranked in different ways
 ROW = "row"  # stands for any row of the register
 TITLE = re.compile(r"Depot (\w+)")
 # The offers that each filter must find.
@@ -116,8 +117,11 @@ def check_description(where, name, about, suffix=""):
          {"attested": [("attested", None)], "claimed": [("claimed", None)],
           "withdrawn": [("claimed", "Yard Inspectors")]}.get(offer.certificate, []))
     same(f"{where}, {name}: hosting", about.get("hosting", []), ["FR"] * offer.has_site)
-    for it in "certified:iso-27001", "jurisdiction-only:EU", "lifecycle:current":
-        same(f"{where}, {name}: passes {it}", it in about.get("passes", []), FILTERS[it](offer))
+    # `passes` has the provider's own claims, and no attestations.
+    for it, is_wanted in (("certified:iso-27001", offer.certificate == "claimed"),
+                          ("jurisdiction-only:EU", offer.has_law),
+                          ("lifecycle:current", offer.is_on_sale())):
+        same(f"{where}, {name}: passes {it}", it in about.get("passes", []), is_wanted)
 
 
 def hits():
@@ -177,17 +181,21 @@ def check_last(where, found, last):
 
 def orders():
     unsold = [name for name, it in OFFERS.items() if it.price and not it.is_on_sale()]
+    # Without `provider:`, the page would fold all of a provider's machines into one hit.
+    machines = f"{QUERY} vcpu:stated provider:{NEW_NAME}"
     for where, search in {**RANKED, "search page": cards}.items():
         for order in "price", "monthly", "vcpu":
-            check_last(f"{where} by {order}", search(f"{QUERY} vcpu:stated sort:{order}"), unsold)
-        check_last(f"{where} by relevance", search("depot kind:service"),
-                   [it for it in unsold if OFFERS[it].service])
+            check_last(f"{where} by {order}", search(f"{machines} sort:{order}"), unsold)
+        for words in WORDS:
+            check_last(f"{where}, {words}, by relevance", search(f"({words}) kind:service"),
+                       [it for it in unsold if OFFERS[it].service])
 
 
 def register_rows():
     searches = {**RANKED, **FEEDS, "MCP search": lambda it: mcp_hits(it, supporting=True)}
     for where, search in searches.items():
-        check_last(f"{where}: the register's rows", search("depot"), [ROW] * len(STRANGERS))
+        for words in WORDS:
+            check_last(f"{where}, {words}: the rows", search(words), [ROW] * len(STRANGERS))
     for where in "/v1/search", "search --json", "MCP search":
         same(f"{where}: the rows' countries",
              {it.get("country") for name, it in searches[where]("depot") if name == ROW}, {None})

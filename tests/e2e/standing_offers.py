@@ -63,7 +63,7 @@ def wording(offer):
     return {"Attested (for its service )?ISO/IEC 27001": offer.certificate == "attested",
             claim + withdrawn: offer.certificate == "withdrawn",
             f"{claim}(?!{withdrawn})": offer.certificate == "claimed",
-            f"Copied by {NEW_NAME}": offer.is_resold,
+            f"Copied by {NEW_NAME}|{RESELLER}.{{0,20}} (via|by) {NEW_NAME}": offer.is_resold,
             RESELLER: offer.is_resold,
             OLD_NAME: False,
             "Lyon|locations FR": offer.has_site}

@@ -94,7 +94,7 @@ function checkStanding(where, name, shown, labels) {
   const text = shown.replace(/[\s|:()]+/g, " ");
   for (const [pattern, isWanted] of Object.entries(wording))
     if (new RegExp(pattern).test(text) !== isWanted)
-      wrong.push(`${where}, ${name}: ${isWanted ? "lacks" : "has"} "${pattern}"`);
+      wrong.push(`${where}, ${name}: ${isWanted ? "lacks" : "has"} "${pattern}"${isWanted ? "" : ` in: ${text.match(`.{0,40}(${pattern})`)[0]}`}`);
   const warnings = Object.keys(standing.badges).filter((it) => labels.includes(standing.badges[it]));
   same(`${where}, ${name}: warnings`, warnings, warning ? [warning] : []);
 }
@@ -129,7 +129,7 @@ async function standingInLists(page) {
     return page.locator(`${RESULT} :is(h2, th) a[href^="/entry/"]`).allInnerTexts();
   };
   same("search: the register's rows", (await titles("depot")).filter((it) => it.includes("27001")), []);
-  const onSale = (await titles("name:depot+vcpu:stated+sort:price"))
+  const onSale = (await titles("name:depot+vcpu:stated+provider:borealis+sort:price"))
     .map((it) => standing.offers[it.trim().replace("Depot ", "")].is_on_sale);
   same("search by price: on sale", onSale.filter((it, at) => it !== onSale[at - 1]), [true, false]);
 }
