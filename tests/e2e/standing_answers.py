@@ -82,7 +82,7 @@ def warnings_of(name):
 
 
 def provider_of(name):
-    return RESELLER if OFFERS[name].is_resold else NEW_NAME
+    return RESELLER if OFFERS[name].is_resold and not OFFERS[name].has_two_providers else NEW_NAME
 
 
 def check_wording(where, name, text):

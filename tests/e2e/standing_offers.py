@@ -21,6 +21,8 @@ class Offer(NamedTuple):
     status: str = "active"  # its own
     certificate: str = ""  # ISO 27001 is "attested", "claimed", or claimed but "withdrawn"
     is_resold: bool = False  # it later names RESELLER as its Publisher
+    # It is a size that adds RESELLER to its service's provider. Hits then name their signer.
+    has_two_providers: bool = False
     has_site: bool = True  # in Lyon
     has_law: bool = True  # only that of France
 
@@ -36,7 +38,8 @@ OFFERS = {
     "resold": Offer(certificate="withdrawn", is_resold=True),
     "slice": Offer("resold", 23, certificate="withdrawn", is_resold=True),
     "kept": Offer(certificate="withdrawn"),
-    "rebadged": Offer("kept", 24, certificate="withdrawn", is_resold=True, has_law=False),
+    "rebadged": Offer("kept", 24, certificate="withdrawn", is_resold=True, has_law=False,
+                      has_two_providers=True),
     "older": Offer(warning="deprecated", status="deprecated", certificate="attested"),
     "aging": Offer("older", 20, "deprecated", certificate="attested"),
     "stopped": Offer(warning="ended", status="ended", certificate="claimed"),
@@ -60,13 +63,16 @@ BADGES = {"deprecated": "Deprecated", "ended": "Ended", "revoked": "Revoked", "e
 def wording(offer):
     """Regular expressions for text as in awkward_offers.py, and whether each must be found."""
     claim, withdrawn = "(Claimed|Provider states) ISO 27001", " Withdrawn by Yard Inspectors"
-    return {"Attested (for its service )?ISO/IEC 27001": offer.certificate == "attested",
-            claim + withdrawn: offer.certificate == "withdrawn",
-            f"{claim}(?!{withdrawn})": offer.certificate == "claimed",
-            f"Copied by {NEW_NAME}|{RESELLER}.{{0,20}} (via|by) {NEW_NAME}": offer.is_resold,
-            RESELLER: offer.is_resold,
-            OLD_NAME: False,
-            "Lyon|locations FR": offer.has_site}
+    found = {"Attested (for its service )?ISO/IEC 27001": offer.certificate == "attested",
+             claim + withdrawn: offer.certificate == "withdrawn",
+             f"{claim}(?!{withdrawn})": offer.certificate == "claimed",
+             f"Copied by {NEW_NAME}|{RESELLER}.{{0,20}} (via|by) {NEW_NAME}": offer.is_resold,
+             RESELLER: offer.is_resold,
+             OLD_NAME: False,
+             "Lyon|locations FR": offer.has_site}
+    if offer.has_two_providers:
+        del found[RESELLER]
+    return found
 
 
 def row(name, offer, reseller):

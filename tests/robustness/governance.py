@@ -119,6 +119,8 @@ def revoke(federation, step, route=decide):
     if far.history and far.history[-1][0] >= federation.model.settled_at:
         settle(federation, step)  # its node may have the only copy of an offline signer's change
         federation.unconfirmed.add(federation.north)
+    if participant.signer.restored_at >= federation.model.settled_at:
+        settle(federation, step)  # until a restore has finished, there is no version to freeze at
     federation.touched.add(participant)
     outcome = route(federation, step, "revoke", participant.id, f"--{mode}", "--reason", "test")
     if outcome == "done":
