@@ -280,6 +280,8 @@ static void print_by(struct fc_span name)
 static void print_warnings(const struct shown *shown)
 {
     static const char *const words[FC_WARNINGS] = {
+        [FC_WARNING_ENDED] = "its service has ended",
+        [FC_WARNING_REVOKED] = "its service is revoked",
         [FC_WARNING_NOT_YET_VALID] = "not yet valid",
         [FC_WARNING_INVALID_SIGNATURE] = "wrong signature",
         [FC_WARNING_SUSPENDED] = "credential suspended",
@@ -520,6 +522,8 @@ static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, co
     uint64_t entries = fc_unpack_uint(in, UINT64_MAX);
     (void)fc_unpack_uint(in, UINT64_MAX);
     printf("%s%" PRIu64 " of %" PRIu64 " entries\n", at_most ? "at most " : "", total, entries);
+    if (total == 0 && input->hides_supporting)
+        fc_cli_note(cli, "register rows and labels were left out; --supporting includes them");
     uint32_t hits = fc_unpack_array(in, 0, FC_QUERY_LIMIT_MAX);
     for (uint32_t i = 0, partial = 0; i < hits && in->err == FC_OK; i++) {
         struct shown shown;

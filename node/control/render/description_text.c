@@ -153,11 +153,22 @@ static void print_buyer_filters(const struct fc_files *files, FILE *out)
     fc_buf_finish(&filters);
 }
 
+/* The document itself says neither of these. */
+static void print_statuses(const struct fc_files *files, FILE *out)
+{
+    const enum fc_service_status service = files->about->service_status;
+    if (files->status != FC_STATUS_ACTIVE && fc_status_name(files->status))
+        (void)fprintf(out, "%-14s%s\n", "status", fc_status_name(files->status));
+    if (service != FC_SERVICE_ACTIVE)
+        (void)fprintf(out, "%-14s%s\n", "its_service", fc_service_status_warning(service));
+}
+
 enum fc_err fc_description_print(struct fc_files *files, FILE *out)
 {
     const struct fc_description *about = files->about;
     struct printer printer = {out, about->language, ""};
     struct fc_buf citation = {0};
+    print_statuses(files, out);
     print_buyer_filters(files, out);
     print_licenses(&printer, about->licenses);
     print_values(&printer, "rights", about->rights);

@@ -198,7 +198,8 @@ static void search(struct fc_mcp_run *run)
     else if (!has_hits && !fc_mcp_run_text(run, "cursor"))
         fc_json_text(run->result.json, "hint",
                      "Nothing matches. Use fewer or broader words, drop a filter, or call "
-                     "list_facet_values to see which values a filter has.");
+                     "list_facet_values to see which values a filter has. Rows of registers are "
+                     "found only with `supporting`.");
 
     /* Loose matches are weak hits that a search leaves out by default. */
     long long loose = fc_json_as_int(fc_json_get(page, "loose_matches"));

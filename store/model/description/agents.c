@@ -6,7 +6,6 @@
  * An agent may be a described node, or just an IRI or a name. */
 #include "store/model/codes/gazetteer.h"
 #include "store/model/description/describer.h"
-#include "store/model/description/origin.h"
 #include "store/model/document/contact.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
@@ -164,21 +163,6 @@ static struct fc_desc_texts organisation_of(struct fc_describer *describer,
     return fc_desc_dedup_texts(describer, &names);
 }
 
-static const char *member_identifier_of(struct fc_describer *describer,
-                                        const struct fc_desc_node *node)
-{
-    const struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_IDENTIFIER);
-    const char *found = NULL;
-    for (uint32_t i = 0; i < objects.count; i++) {
-        if (!fc_is_member_identifier(objects.items[i].text))
-            continue;
-        objects.items[i].is_used = true;
-        if (!found)
-            found = objects.items[i].text;
-    }
-    return found;
-}
-
 /* Fills in an agent from the node that describes it. `role` is the property by which the entry
  * refers to the agent. Authors and contacts go by their own names; providers and publishers go by
  * their organisation's. */
@@ -195,7 +179,7 @@ static void read_agent_node(struct fc_describer *describer, const struct fc_desc
                           fc_desc_preferred_objects(describer, node, FC_PROP_CONTACT_NAME));
         agent->names = fc_desc_dedup_texts(describer, &names);
     }
-    agent->member = member_identifier_of(describer, node);
+    agent->member = fc_desc_member_identifier(describer, node);
     agent->country = fc_desc_country(describer, node);
     agent->email = first_valid_contact(describer, node, FC_PROP_EMAIL, fc_contact_email);
     agent->phone = first_valid_contact(describer, node, FC_PROP_PHONE, fc_contact_phone);
@@ -412,6 +396,9 @@ static void choose_provider(struct fc_describer *describer, struct fc_desc_agent
     if (agents.count > 1)
         chosen.names = fc_desc_dedup_texts(describer, &names);
 
+    /* A renamed member is one party, whichever of its names are stated. */
+    if (agents.count == 1 && chosen.member && !is_one_name(chosen.names))
+        chosen.names.count = 1;
     about->several_providers = several || !is_one_name(chosen.names);
     /* A single node with unrelated names keeps its IRI and country, but gets no name. */
     if (!about->several_providers)

@@ -17,8 +17,23 @@ struct mention {
     struct fc_desc_object *object;
     struct fc_desc_node *node; /* NULL if it is only a name */
     const char *iri;           /* or NULL */
-    uint64_t name;             /* its mark; 0 if it has none */
+    uint64_t name;             /* the mark of its name, or later of its identifier; 0 if none */
 };
+
+const char *fc_desc_member_identifier(struct fc_describer *describer,
+                                      const struct fc_desc_node *node)
+{
+    const struct fc_desc_objects objects = fc_desc_objects_of(describer, node, FC_PROP_IDENTIFIER);
+    const char *found = NULL;
+    for (uint32_t i = 0; i < objects.count; i++) {
+        if (!fc_is_member_identifier(objects.items[i].text))
+            continue;
+        objects.items[i].is_used = true;
+        if (!found)
+            found = objects.items[i].text;
+    }
+    return found;
+}
 
 static struct mention mention_of(struct fc_describer *describer, struct fc_desc_object *object)
 {
@@ -60,7 +75,7 @@ static int compare_mentions(const void *a, const void *b)
 }
 
 /* Makes all these mentions lead to the node of the first, which gets the others' statements. */
-static void merge(struct fc_describer *describer, const struct mention *mentions, size_t count)
+static void merge(struct fc_describer *describer, struct mention *mentions, size_t count)
 {
     struct fc_desc_node *company = mentions[0].node;
     struct fc_desc_list others = {0};
@@ -70,10 +85,34 @@ static void merge(struct fc_describer *describer, const struct mention *mentions
         if (mentions[i].node)
             fc_desc_append(describer, &others, (const void *)&mentions[i].node,
                            sizeof(struct fc_desc_node *));
+        mentions[i].node = company;
         mentions[i].object->node = company;
         mentions[i].object->text = NULL;
     }
     fc_desc_absorb_nodes(describer, company, (struct fc_desc_node **)others.items, others.count);
+}
+
+static void merge_equals(struct fc_describer *describer, struct mention *mentions, size_t count)
+{
+    if (count > 1)
+        qsort(mentions, count, sizeof *mentions, compare_mentions);
+    for (size_t first = 0, end = 0; first < count; first = end) {
+        end = first + 1;
+        while (end < count && mentions[first].name != 0 &&
+               mentions[end].name == mentions[first].name)
+            end++;
+        merge(describer, mentions + first, end - first);
+    }
+}
+
+/* A service and its size may name a renamed member differently, but with the same identifier. */
+static void name_by_identifier(struct fc_describer *describer, struct mention *mentions,
+                               size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        const char *identifier = fc_desc_member_identifier(describer, mentions[i].node);
+        mentions[i].name = identifier ? fc_origin_mark_of_name(fc_span_str(identifier)) : 0;
+    }
 }
 
 /* A size's row that repeats only the registered office states it of a company without a name. That
@@ -111,20 +150,18 @@ static void merge_in_role(struct fc_describer *describer, const struct fc_desc_n
     struct mention *mentions = list.items;
     if (are_providers && describer->result->has_inherited)
         name_anonymous(mentions, list.count);
-    if (list.count > 1)
-        qsort(mentions, list.count, sizeof *mentions, compare_mentions);
+    merge_equals(describer, mentions, list.count);
+    if (are_providers && list.count > 1) {
+        name_by_identifier(describer, mentions, list.count);
+        merge_equals(describer, mentions, list.count);
+    }
 
-    for (size_t first = 0, end = 0; first < list.count; first = end) {
-        end = first + 1;
-        while (end < list.count && mentions[first].name != 0 &&
-               mentions[end].name == mentions[first].name)
-            end++;
-        merge(describer, mentions + first, end - first);
-        if (mentions[first].node && hops > 0) {
-            merge_in_role(describer, mentions[first].node, FC_PROPS(FC_PROP_PARENT), hops - 1);
-            merge_in_role(describer, mentions[first].node, FC_PROPS(FC_PROP_SUBCONTRACTOR),
-                          hops - 1);
-        }
+    for (size_t i = 0; i < list.count && hops > 0; i++) {
+        const struct fc_desc_node *company = mentions[i].node;
+        if (!company || (i > 0 && company == mentions[i - 1].node))
+            continue;
+        merge_in_role(describer, company, FC_PROPS(FC_PROP_PARENT), hops - 1);
+        merge_in_role(describer, company, FC_PROPS(FC_PROP_SUBCONTRACTOR), hops - 1);
     }
 }
 

@@ -183,6 +183,10 @@ void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node 
 void fc_desc_absorb_nodes(struct fc_describer *describer, struct fc_desc_node *node,
                           struct fc_desc_node *const *others, uint32_t count);
 
+/* Returns the identifier that a company has as a member (origin.h), or NULL. `node` may be NULL. */
+const char *fc_desc_member_identifier(struct fc_describer *describer,
+                                      const struct fc_desc_node *node);
+
 /* Makes all mentions of one company lead to one node, which has all their statements
  * (companies.c). */
 void fc_desc_merge_companies(struct fc_describer *describer);

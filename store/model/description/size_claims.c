@@ -40,13 +40,31 @@ static void add_claims(struct fc_buf *claims, enum claim_kind kind, struct fc_de
         add_claim(claims, kind, texts.items[i]);
 }
 
-static void list_claims(const struct fc_description *about, struct fc_buf *claims)
+static int compare_claims(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct claim));
+}
+
+static bool has_claim(struct fc_span claims, struct claim claim)
+{
+    return claims.len > 0 &&
+           bsearch(&claim, claims.data, claims.len / sizeof claim, sizeof claim, compare_claims);
+}
+
+/* `known` has the claims of the service if `about` is a size, and is otherwise empty. */
+static void list_claims(const struct fc_description *about, struct fc_span known,
+                        struct fc_buf *claims)
 {
     for (uint32_t i = 0; i < about->providers.count; i++) {
         const struct fc_desc_agent *provider = &about->providers.items[i];
         if (provider->iri)
             add_claim(claims, PROVIDER, provider->iri);
-        for (uint32_t k = 0; k < provider->names.count; k++)
+        /* A member may be stated under several of its names, of which the service has only one. */
+        const bool is_known =
+            provider->member && has_claim(known, claim_of(PROVIDER, provider->member));
+        if (provider->member && known.len == 0)
+            add_claim(claims, PROVIDER, provider->member);
+        for (uint32_t k = 0; !is_known && k < provider->names.count; k++)
             add_company(claims, PROVIDER, provider->names.items[k].text);
     }
     for (uint32_t i = 0; i < about->jurisdictions.count; i++) {
@@ -86,26 +104,15 @@ static void list_categories(const struct fc_description *about, struct fc_buf *c
     }
 }
 
-static int compare_claims(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct claim));
-}
-
 void fc_service_claims(const struct fc_description *service, struct fc_buf *claims)
 {
-    list_claims(service, claims);
+    list_claims(service, (struct fc_span){0}, claims);
     list_categories(service, claims);
     if (service->categories.count == 0)
         add_claim(claims, CATEGORY, NULL);
     claims->len =
         sizeof(struct claim) * fc_sort_unique(claims->data, claims->len / sizeof(struct claim),
                                               sizeof(struct claim), compare_claims);
-}
-
-static bool has_claim(struct fc_span claims, struct claim claim)
-{
-    return claims.len > 0 &&
-           bsearch(&claim, claims.data, claims.len / sizeof claim, sizeof claim, compare_claims);
 }
 
 /* A narrower or a broader category is related. A service that names none rules out none. */
@@ -128,7 +135,7 @@ enum fc_err fc_size_addition(struct fc_span claims, const struct fc_description 
                                         [LAW] = "a country's law",
                                         [LEFTOVER] = "text that is not understood"};
     struct fc_buf own = {0};
-    list_claims(size, &own);
+    list_claims(size, claims, &own);
     /* A full list of leftovers may have been cut. */
     const bool is_whole = size->not_understood.count < FC_UNREAD_LISTED_MAX && !size->links_cut;
     *addition = is_whole ? NULL : names[LEFTOVER];

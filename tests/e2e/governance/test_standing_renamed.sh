@@ -47,6 +47,27 @@ search origin:own | jq -e 'all(.hits[]; .provider == "Borealis SE")' >/dev/null
 fc hub get https://alpha.example/compute --about >out
 ! grep -q "Alpha SARL" out || fail "the description has the old name: $(cat out)"
 
+# The same sheet changes nothing now. A size may name the member either way.
+mixed() {
+    import_offers <<END
+ID,Type,Title,Publisher,Variant of,vCPU
+https://alpha.example/disks,Service,Disks,,,
+https://alpha.example/old,Service,Old,Borealis SE,https://alpha.example/disks,2
+https://alpha.example/new,Service,New,$1,https://alpha.example/disks,4
+END
+}
+mixed ""
+register valid disks
+apply_as "Boreas SE"
+quietly review name.fcr --yes
+mixed ""
+said "0 changed, 3 unchanged"
+mixed "Boreas SE"
+finds "attested-strict:iso-27001" disks
+finds "attested:iso-27001 provider:boreas" "disks new old"
+quietly delete https://alpha.example/{disks,old,new} --as alpha.example
+register valid compute
+
 # All earlier names count, also in an index that is built afresh.
 apply_as "Cirrus AG"
 quietly review name.fcr --yes

@@ -120,6 +120,9 @@ is '["verified",true,"valid"]' signature
 is '["2026-02-01T00:00:00Z",true]' describe shop $s/c '.attestations[0] | [.status_list_date, (.valid_until | fromdate) < now + 4 * 86400]'
 put shop 'house.status_list(LIST, [7], validFrom="2026-03-01T00:00:00Z")'
 is gaia-x-l2:revoked state c
+put shop 'shop.offer("c", "Cheaper storage")' # an edit does not hide the revocation
+is gaia-x-l2:revoked state c
+put shop 'shop.offer("c")'
 fc shop set-status revoked https://house.example/list >/dev/null
 is gaia-x-l2:revoked state c
 for day in 02-15 03-01; do

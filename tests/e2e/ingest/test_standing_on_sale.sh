@@ -40,6 +40,8 @@ finds "$inherited lifecycle:current" small
 for status in ended revoked; do
     set_status $status compute
     eventually 30 warns small "[\"$status\"]"
+    fc hub get https://alpha.example/small --about >out
+    said "^its_service *$status"
     finds lifecycle:current "dear plain"
     finds "$inherited state:active" small
     for sort in price monthly vcpu; do ordered "plain dear small" "vcpu:>=1" sort=$sort; done

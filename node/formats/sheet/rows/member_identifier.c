@@ -19,6 +19,20 @@ const char *fc_sheet_publisher_name(const struct fc_sheet_model *model)
     return name ? name->text : "";
 }
 
+const char *fc_sheet_default_publisher(const struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_options *options = reading->options;
+    const struct fc_sheet_node *publisher = publisher_of(&reading->model);
+    char identifier[FC_MEMBER_IDENTIFIER_BYTES];
+    if (!publisher || !options->participant)
+        return options->publisher;
+    (void)fc_member_identifier(options->participant, identifier);
+    for (const struct fc_sheet_statement *each = publisher->first; each; each = each->next)
+        if (!each->node && strcmp(each->text, identifier) == 0)
+            return fc_sheet_publisher_name(&reading->model);
+    return options->publisher;
+}
+
 static bool is_same_name(const char *a, const char *b)
 {
     return fc_origin_mark_of_name(fc_span_str(a)) == fc_origin_mark_of_name(fc_span_str(b));

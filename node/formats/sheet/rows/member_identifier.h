@@ -8,6 +8,10 @@
 /* Returns the name of the offer's publisher, or "" if it has none. */
 const char *fc_sheet_publisher_name(const struct fc_sheet_model *model);
 
+/* Returns the name for an empty cell: the member's, or the earlier one that the offer has with its
+ * identifier. A renaming thus changes no entry, which a register would take for an edit. */
+const char *fc_sheet_default_publisher(const struct fc_sheet_reading *reading);
+
 /* Adds or removes the identifier, once the row has been applied. `name_before` is what
  * fc_sheet_publisher_name returned before that. */
 void fc_sheet_update_member_identifier(struct fc_sheet_reading *reading, const char *name_before);

@@ -11,6 +11,7 @@
  * `has_column[slot]` says whether the sheet has such a column. An empty cell removes a value, but a
  * missing column leaves it alone. */
 #include "node/formats/sheet/rows/offer_fields.h"
+#include "node/formats/sheet/rows/member_identifier.h"
 
 #include "node/formats/sheet/attribute_cells.h"
 #include "node/formats/sheet/rows/edited_node.h"
@@ -363,7 +364,7 @@ static bool is_plain_field(enum fc_sheet_field_id field)
 static void patch_subject(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_model *model = &reading->model;
-    const char *publisher = reading->options->publisher;
+    const char *publisher = fc_sheet_default_publisher(reading);
     const bool is_service = fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
     if (!is_service)
         reading->merged.has_column = leave_out_service_cells(reading);
