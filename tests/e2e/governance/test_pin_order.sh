@@ -7,7 +7,9 @@
 . "$(dirname "$0")/../governance.sh"
 
 birch() { fc "$1" participants --json | jq -ser ".[] | select(.name == \"Birch GmbH\") | $2"; }
-reports_gap() { status_has old "any(.governance.warnings[]; .subject == \"$member\")"; }
+reports_gap() {
+    status_has old "any(.governance.warnings[]; .kind == \"rival_charter\" and .subject == \"$member\")"
+}
 sign_next() {
     fc hub review >out
     fc hub review --only "$(fc hub review --json | jq -r '.items[0].id')" --key ./dora.key
