@@ -11,8 +11,6 @@
 #include "store/model/description/describer.h"
 #include "store/model/description/origin.h"
 
-enum { CHAIN_HOPS_MAX = 6 }; /* of parents and subcontractors, as in jurisdictions.c */
-
 struct mention {
     struct fc_desc_object *object;
     struct fc_desc_node *node; /* NULL if it is only a name */
@@ -171,6 +169,7 @@ void fc_desc_merge_companies(struct fc_describer *describer)
     if (strcmp(describer->result->kind, "service") != 0)
         return;
     const struct fc_desc_node *offer = describer->subject;
-    merge_in_role(describer, offer, FC_PROPS(FC_PROP_PROVIDER, FC_PROP_PUBLISHER), CHAIN_HOPS_MAX);
-    merge_in_role(describer, offer, FC_PROPS(FC_PROP_SUBCONTRACTOR), CHAIN_HOPS_MAX);
+    merge_in_role(describer, offer, FC_PROPS(FC_PROP_PROVIDER, FC_PROP_PUBLISHER),
+                  FC_CHAIN_HOPS_MAX);
+    merge_in_role(describer, offer, FC_PROPS(FC_PROP_SUBCONTRACTOR), FC_CHAIN_HOPS_MAX);
 }

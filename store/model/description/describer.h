@@ -183,6 +183,8 @@ void fc_desc_merge_sections(struct fc_describer *describer, struct fc_desc_node 
 void fc_desc_absorb_nodes(struct fc_describer *describer, struct fc_desc_node *node,
                           struct fc_desc_node *const *others, uint32_t count);
 
+enum { FC_CHAIN_HOPS_MAX = 6 }; /* of parents' parents and subcontractors' subcontractors */
+
 /* Returns the identifier that a company has as a member (origin.h), or NULL. `node` may be NULL. */
 const char *fc_desc_member_identifier(struct fc_describer *describer,
                                       const struct fc_desc_node *node);

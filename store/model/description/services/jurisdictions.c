@@ -14,8 +14,6 @@
 #include "store/model/description/walk.h"
 #include "store/model/document/country.h"
 
-enum { CHAIN_HOPS_MAX = 6 }; /* of parents' parents and subcontractors' subcontractors */
-
 struct collector {
     struct fc_describer *describer;
     struct fc_desc_list list; /* struct fc_desc_jurisdiction */
@@ -156,7 +154,7 @@ static void add_chain(struct collector *collector, const struct fc_desc_node *fr
                       enum fc_property property, enum fc_jurisdiction_role role)
 {
     collector->describer->visit_mark++;
-    add_parties(collector, from, property, role, CHAIN_HOPS_MAX);
+    add_parties(collector, from, property, role, FC_CHAIN_HOPS_MAX);
 }
 
 /* Adds a provider's seat, headquarters, parents and subcontractors. If `node` is NULL or does not
@@ -224,7 +222,7 @@ static bool is_own_provider(struct fc_describer *describer, struct fc_desc_objec
 static void add_subcontractor(struct collector *collector, struct fc_desc_object *link)
 {
     if (!is_none(link) && !is_own_provider(collector->describer, link))
-        add_party(collector, link, FC_JURISDICTION_SUBCONTRACTOR, CHAIN_HOPS_MAX);
+        add_party(collector, link, FC_JURISDICTION_SUBCONTRACTOR, FC_CHAIN_HOPS_MAX);
 }
 
 /* The provider of a service that the offer depends on is a subcontractor. */
@@ -264,7 +262,7 @@ static void add_deep_transfer(void *ctx, const struct fc_walk_step *step)
 {
     if (step->context != FC_WALK_HARMLESS && step->object->property == FC_PROP_TRANSFER &&
         step->above && !is_none(step->object))
-        add_party(ctx, step->object, FC_JURISDICTION_TRANSFER, CHAIN_HOPS_MAX);
+        add_party(ctx, step->object, FC_JURISDICTION_TRANSFER, FC_CHAIN_HOPS_MAX);
 }
 
 /* Any law that is not a party's governs some document of the offer. Its own policy is one, although
