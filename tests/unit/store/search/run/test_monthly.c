@@ -228,9 +228,11 @@ static int64_t rank_of(const struct trial *trial, unsigned number)
 {
     const struct offer *offer = &trial->offers[number];
     const int64_t cents = cost_of_offer(offer, trial->year).cents;
-    return cents == NO_COST
-               ? INT64_MAX
-               : ((int64_t)((2 * offer->is_retired) + offer->is_in_francs) << 40) + cents;
+    /* What cannot be bought comes last, even after the offers without a figure. */
+    const int64_t tier = (int64_t)offer->is_retired << 42;
+    if (cents == NO_COST)
+        return tier + ((int64_t)1 << 41);
+    return tier + ((int64_t)offer->is_in_francs << 40) + cents;
 }
 
 static void check_order(struct trial *trial)
