@@ -1,13 +1,14 @@
 """fedcat: two nodes, which fedcat-pair (pair.c) sets up, asks and times."""
 
 import json
+import os
 import re
 import subprocess
 from functools import partial
 from io import BufferedRWPair
 from pathlib import Path
 
-from beside.place import PATIENCE_S, Spent, allocated_mb, connect
+from beside.place import PATIENCE_S, Spent, allocated_mb, connect, taken
 from beside.searches import FACETS, TOP, Answer, exchange
 from beside.work import WARM, Offers
 
@@ -78,13 +79,27 @@ class Fedcat:
             found = searches.measure(partial(search, stream), read_answer, synonyms=True)
         return found | {"size_mb": allocated_mb(Path(home))}
 
-    def measure(self, offers):
-        """All figures."""
-        found = {}
+    def start_source(self, offers: Offers) -> None:
+        """Starts a source that has all offers, beside an empty replica that is stopped."""
+        self.pids = []
         self.process = self.place.start(
             self.pair, "nodes", self.program, offers.shelf.path / f"nodes of {self.title}",
             offers.count, self.feeds, offers.changes, offers.published, talks=True)
         self.step("fill")
+
+    def settled_processor_s(self, offers: Offers) -> float:
+        """Of a fresh replica that is left alone until it has done all its deferred work."""
+        self.start_source(offers)
+        self.step("replicate")
+        self.step("rest")
+        ticks = taken(self.pids[-1])[0]
+        self.place.stop(self.process)
+        return ticks / os.sysconf("SC_CLK_TCK")
+
+    def measure(self, offers):
+        """All figures."""
+        found = {"settled_processor_s": self.settled_processor_s(offers)}
+        self.start_source(offers)
         (has, finds), found["fresh_processor_s"], found["fresh_written_mb"] = self.step("replicate")
         found["fresh_durable_s"] = found["fresh_verified_s"] = has
         found["fresh_searchable_s"] = finds

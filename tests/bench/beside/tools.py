@@ -29,7 +29,7 @@ def fedcat_and_pair(*targets):
 
 def build_release(commit: str, folder: Path) -> Path:
     """Puts the optimised program of that commit into the folder."""
-    program = folder / "fedcat"
+    program = folder / f"fedcat-{commit}"
     subprocess.run([ROOT / "tests/release/build", commit, program, "--optimised"],
                    stdout=sys.stderr, check=True)
     return program
