@@ -21,7 +21,8 @@ static inline uint64_t fc_quick_hash_load(const uint8_t *at)
 
 /* Hashes 16 bytes per multiplication, in the manner of wyhash. With a secret random key, colliding
  * inputs are hard to choose; SipHash is three times slower. `seed` may be the hash of the preceding
- * field. The value depends on the machine: never store or send it. */
+ * field. The value depends on the machine's byte order: never send it, and store it only where a
+ * mismatch is harmless. */
 static inline uint64_t fc_quick_hash_keyed(const uint64_t key[2], struct fc_span bytes,
                                            uint64_t seed)
 {

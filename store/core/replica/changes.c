@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/core/replica/frame_checksum.h"
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
@@ -29,10 +30,11 @@ static bool full(const struct reader *reader)
     return reader->items->len + reader->frames->len >= reader->len_max;
 }
 
-static void append_frame(const struct packing *packing, struct fc_span frame,
-                         const struct fc_entry *entry, struct fc_buf *frames)
+static void append_frame(struct fc_txn *txn, const struct packing *packing, uint32_t generation,
+                         struct fc_span frame, const struct fc_entry *entry, struct fc_buf *frames)
 {
-    if (fc_damage_is_in_frame(packing->replica, entry, frame))
+    if (!fc_frame_checksum_matches(txn, generation, entry, frame) &&
+        fc_damage_is_in_frame(packing->replica, entry, frame))
         fc_damage_report(packing->replica,
                          &(struct fc_entry_id){*packing->participant, entry->key_hash});
     else if (!packing->codec)
@@ -57,7 +59,7 @@ static enum fc_err append_entry(struct fc_txn *txn, const struct packing *packin
         return err;
     if (frame.len > 0 && frames->len + frame.len <= frames_max) {
         size_t start = frames->len;
-        append_frame(packing, frame, entry, frames);
+        append_frame(txn, packing, generation, frame, entry, frames);
         item.frame_len = (uint32_t)(frames->len - start);
         item.has_content = item.frame_len > 0;
         if (item.has_content)

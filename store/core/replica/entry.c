@@ -5,6 +5,7 @@
 
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
+#include "store/core/replica/frame_checksum.h"
 
 struct fc_missing_key fc_missing_key(uint32_t generation, const struct fc_hash *key_hash)
 {
@@ -26,10 +27,12 @@ static enum fc_err version_del(struct fc_replica *replica, uint32_t generation,
 }
 
 static enum fc_err version_put(struct fc_replica *replica, uint32_t generation,
-                               const struct fc_entry *entry)
+                               const struct fc_entry *entry,
+                               const struct fc_frame_checksum *checksum)
 {
     struct fc_version_key key = fc_version_key(generation, entry->version, &entry->key_hash);
-    return fc_kv_put(replica->txn, FC_TABLE_BYVER, fc_span(key.b, sizeof key.b), fc_span("", 0));
+    return fc_kv_put(replica->txn, FC_TABLE_BYVER, fc_span(key.b, sizeof key.b),
+                     fc_span(checksum->bytes, checksum->len));
 }
 
 enum fc_err fc_missing_put(struct fc_txn *txn, const struct fc_replica_row *row,
@@ -95,6 +98,12 @@ enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica
     bool present = entry->state == FC_CONTENT_PRESENT, comes = present && put->frame.data;
     bool keeps = old && present && old->state == FC_CONTENT_PRESENT;
     assert(!present || comes || keeps);
+    /* A document that is kept has not been verified again, so it keeps its checksum too. */
+    struct fc_frame_checksum checksum = {0};
+    if (comes)
+        checksum = fc_frame_checksum_of(entry, put->frame);
+    else if (keeps)
+        checksum = fc_frame_checksum_stored(replica->txn, generation, old);
     if (old && old->state == FC_CONTENT_PRESENT && (comes || !present))
         replica->removals.count++;
     enum fc_err err = FC_OBSERVE(replica, put, generation, old, entry,
@@ -106,8 +115,8 @@ enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica
         err = fc_entry_write(entry, &replica->row);
     if (err == FC_OK)
         err = keyed_put(replica, FC_TABLE_ENTRY, generation, put, fc_buf_span(&replica->row));
-    if (err == FC_OK && (!old || old->version != entry->version))
-        err = version_put(replica, generation, entry);
+    if (err == FC_OK)
+        err = version_put(replica, generation, entry, &checksum);
     if (err == FC_OK && comes)
         err = keyed_put(replica, FC_TABLE_CONTENT, generation, put, put->frame);
     if (err == FC_OK && entry->state == FC_CONTENT_MISSING) {

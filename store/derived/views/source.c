@@ -82,9 +82,8 @@ enum fc_err fc_derived_source_each_missing(struct fc_replica *source, uint32_t g
 
 /* -- changes ----------------------------------------------------------------------------------- */
 
-/* Sets `*wanted` to whether the scan accepts the entry's key. `value` is the entry's row when
- * FC_TABLE_ENTRY is scanned. The rows of FC_TABLE_BYVER are empty, so the entry is then looked up.
- * An absent or damaged entry is not wanted. */
+/* Sets `*wanted` to whether the scan accepts the entry's key. `value` is the entry's row, or empty
+ * if that has to be looked up. An absent or damaged entry is not wanted. */
 static enum fc_err check_wanted(struct fc_txn *txn, uint32_t generation,
                                 const struct fc_change_scan *scan, const struct fc_hash *key_hash,
                                 struct fc_span value, bool *wanted)
@@ -134,8 +133,9 @@ static enum fc_err scan_rows(struct fc_txn *txn, uint32_t generation,
         rows_read++;
         cursor->version = full_scan ? 0 : fc_get_be64(table.key.data + sizeof generation);
         memcpy(cursor->key_hash.b, table.key.data + table.key.len - HASH_BYTES, HASH_BYTES);
+        const struct fc_span entry_row = full_scan ? table.value : (struct fc_span){0};
         if (scan->wanted)
-            table.err = check_wanted(txn, generation, scan, &cursor->key_hash, table.value, &found);
+            table.err = check_wanted(txn, generation, scan, &cursor->key_hash, entry_row, &found);
         else
             found = true;
     }

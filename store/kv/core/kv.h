@@ -16,7 +16,7 @@ enum fc_table {
     FC_TABLE_FEED,    /* participant -> held head, generation, flags */
     FC_TABLE_HEAD,    /* participant, version -> head record and ops */
     FC_TABLE_ENTRY,   /* generation, H(key) -> leaf, key, salt, content state */
-    FC_TABLE_BYVER,   /* generation, version, H(key) -> nothing */
+    FC_TABLE_BYVER,   /* generation, version, H(key) -> checksum of the frame, or nothing */
     FC_TABLE_DELETED, /* generation, version, H(key) -> nothing */
     FC_TABLE_CONTENT, /* generation, H(key) -> frame */
     FC_TABLE_TREE,    /* generation, depth, prefix -> counts and hashes of children */
