@@ -58,11 +58,9 @@ static void read_entry(struct fc_unpack *in, struct fc_item *out)
     read_content(in, out);
     if (out->key.len == 0 || out->media_type.len == 0 || status < FC_STATUS_ACTIVE)
         fc_unpack_fail(in, FC_E_FORMAT);
-    if (in->err == FC_OK)
-        out->key_hash = fc_key_hash(out->key);
 }
 
-enum fc_err fc_item_read(struct fc_unpack *in, struct fc_item *out)
+enum fc_err fc_item_read_unhashed(struct fc_unpack *in, struct fc_item *out)
 {
     memset(out, 0, sizeof *out);
     uint32_t fields = fc_unpack_array(in, 3, 9);
@@ -79,6 +77,14 @@ enum fc_err fc_item_read(struct fc_unpack *in, struct fc_item *out)
     if (fc_version_incarnation(out->version) == 0 || fc_version_seq(out->version) == 0)
         fc_unpack_fail(in, FC_E_FORMAT);
     return in->err;
+}
+
+enum fc_err fc_item_read(struct fc_unpack *in, struct fc_item *out)
+{
+    const enum fc_err err = fc_item_read_unhashed(in, out);
+    if (err == FC_OK && !out->deleted)
+        out->key_hash = fc_key_hash(out->key);
+    return err;
 }
 
 static void write_subtree(const struct fc_subtree *subtree, uint32_t fields, struct fc_buf *out)

@@ -190,6 +190,19 @@ struct fc_ops_totals fc_ops_totals(struct fc_span bytes)
     return totals;
 }
 
+bool fc_ops_may_have_key(struct fc_span bytes, bool (*is_wanted)(struct fc_span key))
+{
+    struct fc_unpack in;
+    struct fc_op op;
+    fc_unpack_init(&in, bytes);
+    for (uint32_t left = fc_unpack_array(&in, 0, FC_OPS_MAX); left > 0; left--) {
+        read_fields(&in, &op);
+        if (in.err != FC_OK || is_wanted(op.key))
+            return true;
+    }
+    return fc_unpack_end(&in) != FC_OK;
+}
+
 struct fc_hash fc_ops_hash(struct fc_span bytes)
 {
     return fc_hash("fedcat.ops.1", bytes);

@@ -56,6 +56,8 @@ struct fc_ops_totals {
 };
 /* Cheaper than fc_ops_init, because it hashes no key. Stops at the first malformed operation. */
 struct fc_ops_totals fc_ops_totals(struct fc_span bytes);
+/* Whether any operation has a key that `is_wanted` accepts, or is malformed. Hashes no key either. */
+bool fc_ops_may_have_key(struct fc_span bytes, bool (*is_wanted)(struct fc_span key));
 struct fc_hash fc_ops_hash(struct fc_span bytes);
 
 /* A delta on the wire and at rest: [head record, ops]; both binary. */

@@ -286,19 +286,20 @@ struct inspection {
     bool urgent;
 };
 
+static bool is_urgent_key(struct fc_span key)
+{
+    const enum fc_restricted_kind kind = fc_restricted_kind(key);
+    return kind == FC_RESTRICTED_GROUP || kind == FC_RESTRICTED_READING_KEY ||
+           fc_span_has_at(key, 0, "urn:fedcat:rules:");
+}
+
 /* A head is urgent if it changes a group, a reading key or a piece of the rules, or if it came
  * without its operations. */
 static enum fc_err inspect_head(void *ctx, struct fc_span head, struct fc_span packed)
 {
     struct inspection *inspection = ctx;
-    struct fc_ops ops;
-    struct fc_op op;
     (void)head;
-    inspection->urgent = fc_ops_init(&ops, packed) != FC_OK;
-    while (!inspection->urgent && fc_ops_next(&ops, &op))
-        inspection->urgent = fc_restricted_kind(op.key) == FC_RESTRICTED_GROUP ||
-                             fc_restricted_kind(op.key) == FC_RESTRICTED_READING_KEY ||
-                             fc_span_has_at(op.key, 0, "urn:fedcat:rules:");
+    inspection->urgent = fc_ops_may_have_key(packed, is_urgent_key);
     return !inspection->urgent && --inspection->heads > 0 ? FC_OK : FC_E_AGAIN;
 }
 

@@ -115,7 +115,7 @@ struct fc_precheck *fc_precheck_begin_block(struct fc_replica *replica, struct f
     /* A replica that is `alone` uses no worker threads. */
     bool usable = !replica->alone;
     fc_unpack_init(&in, items);
-    while (usable && in.pos < in.len && fc_item_read(&in, &item) == FC_OK &&
+    while (usable && in.pos < in.len && fc_item_read_unhashed(&in, &item) == FC_OK &&
            fc_item_frame(&item, &frames, &frame) == FC_OK) {
         struct job job = {.content.bytes = frame, .size = item.size};
         /* A raw frame wraps an uncompressed document. For such a frame, this call also points
