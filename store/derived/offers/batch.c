@@ -18,6 +18,7 @@
 #include "store/derived/offers/evidence_job.h"
 #include "store/derived/offers/survey.h"
 #include "store/derived/offers/trust.h"
+#include "store/derived/offers/unresolved_links.h"
 #include "store/derived/offers/variants.h"
 #include "store/index/postings/observer.h"
 #include "store/index/postings/supplements.h"
@@ -44,7 +45,8 @@ static void clear_results(struct fc_offer_batch *batch)
     fc_offer_sets_finish(&batch->after);
     fc_buf_finish(&batch->facts);
     fc_buf_finish(&batch->uncarried_list);
-    *batch = (struct fc_offer_batch){.description_cache = batch->description_cache};
+    *batch = (struct fc_offer_batch){.description_cache = batch->description_cache,
+                                     .watch_filters = batch->watch_filters};
 }
 
 void fc_offer_batch_finish(struct fc_offer_batch *batch)
@@ -52,6 +54,7 @@ void fc_offer_batch_finish(struct fc_offer_batch *batch)
     clear_results(batch);
     free(batch->description_cache);
     batch->description_cache = NULL;
+    fc_watch_filters_finish(&batch->watch_filters);
 }
 
 bool fc_offer_mark(const struct fc_replica *replica, struct fc_offer_mark *mark)
@@ -239,11 +242,17 @@ static enum fc_err update_document(struct fc_offer_run *run, struct fc_offer_job
     struct fc_offer_layer *layer = run->layers;
     struct fc_stored_entry stored;
     struct fc_span supplement;
-    enum fc_err err = fc_layer_read(layer, job->doc, SIZE_MAX, arena, &stored);
+    bool is_done = false;
+    enum fc_err err = fc_layer_locate(layer, job->doc, &stored);
     if (err != FC_OK)
         return err;
-    fc_offer_job_watch(job, fc_offer_name_of_key(&stored.participant, stored.key));
-    err = assemble_and_attest(run, job, &stored, arena);
+    fc_offer_job_watch(
+        job, fc_offer_name_in_feed(&stored.participant, fc_get_be32(stored.entry.key_hash.b)));
+    err = fc_unresolved_links_watch(run, job, &stored, &is_done);
+    if (err == FC_OK && !is_done)
+        err = fc_layer_read(layer, job->doc, SIZE_MAX, arena, &stored);
+    if (err == FC_OK && !is_done)
+        err = assemble_and_attest(run, job, &stored, arena);
     if (err == FC_OK)
         err = fc_supplement_get(layer->txn, stored.generation, &stored.entry.key_hash, &supplement);
     job->reassembled = err == FC_OK && !fc_span_eq(supplement, fc_buf_span(&job->supplement));
@@ -360,7 +369,12 @@ static enum fc_err compute_batch(struct fc_offer_batch *batch, struct fc_offer_r
     if (!batch->needs_storing)
         return FC_OK;
 
-    enum fc_err err = fc_offer_sets_copy(&survey->stored, &batch->after);
+    struct fc_offer_counters counters;
+    enum fc_err err = fc_offer_counters_get(run->layers[0].txn, &counters);
+    fc_watch_filters_validate(&batch->watch_filters, batch->epoch, counters.batches);
+    run->watch_filters = &batch->watch_filters;
+    if (err == FC_OK)
+        err = fc_offer_sets_copy(&survey->stored, &batch->after);
     if (err == FC_OK)
         err = fc_offer_survey_apply(run, survey, &batch->after);
     if (err == FC_OK)

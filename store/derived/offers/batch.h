@@ -13,6 +13,7 @@
 
 #include "store/derived/offers/checks.h"
 #include "store/derived/offers/tables/rows.h"
+#include "store/derived/offers/tables/watch_filters.h"
 
 /* The results of one batch. Zero it before its first use; it can be reused until it is finished. */
 struct fc_offer_batch {
@@ -34,8 +35,10 @@ struct fc_offer_batch {
      * (facts.h). */
     struct fc_buf facts;
     struct fc_offer_job *jobs;
-    size_t count;                            /* of `jobs` */
-    struct fc_desc_cache *description_cache; /* speeds up parsing; kept between batches */
+    size_t count; /* of `jobs` */
+    /* These two caches are kept between batches. */
+    struct fc_desc_cache *description_cache;
+    struct fc_watch_filters watch_filters;
 };
 
 void fc_offer_batch_finish(struct fc_offer_batch *batch);

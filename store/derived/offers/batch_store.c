@@ -197,6 +197,7 @@ static enum fc_err write_job(struct writer *writer, const struct fc_offer_job *j
     if (moved)
         fc_page_writer_add(&writer->pages, &watched, job->doc, (struct fc_span){0});
     fc_page_writer_add(&writer->pages, &watched, doc, fc_buf_span(&job->watched));
+    fc_watch_filters_drop(&writer->batch->watch_filters, doc);
     update_sets(writer, job, doc);
     return err;
 }
@@ -207,11 +208,14 @@ static enum fc_err write_counters(struct writer *writer)
     struct fc_index *index = writer->replica->index;
     struct fc_offer_counters counters;
     enum fc_err err = fc_offer_counters_get(index->txn, &counters);
-    if (err != FC_OK)
+    if (err == FC_OK)
+        err = fc_buf_check(&writer->changed_docs);
+    if (err != FC_OK || writer->batch->count == 0)
         return err;
-    if (!writer->evidence_changed && writer->changed_docs.len == 0)
-        return fc_buf_check(&writer->changed_docs);
 
+    /* If the commit fails, the two numbers differ, and the next batch drops all filters. */
+    counters.batches++;
+    writer->batch->watch_filters.batches++;
     if (writer->evidence_changed)
         counters.evidence++;
     if (writer->changed_docs.len > 0) {

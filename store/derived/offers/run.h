@@ -16,6 +16,7 @@
 #include "store/derived/offers/tables/layer.h"
 #include "store/derived/offers/tables/names.h"
 #include "store/derived/offers/tables/pages.h"
+#include "store/derived/offers/tables/watch_filters.h"
 #include "store/util/hash_map.h"
 
 /* Changes that call for further jobs. The documents in `docs` need a job, and so does every
@@ -41,6 +42,7 @@ struct fc_offer_run {
     struct fc_holder_matcher holders;
     struct fc_offer_triggers triggers;
     struct fc_desc_cache *description_cache; /* may be NULL */
+    struct fc_watch_filters *watch_filters;  /* may be NULL */
     struct fc_arena arena;                   /* backs the caches */
     struct fc_hash_map links, lists,
         services; /* caches of links, status lists and the services of sizes */

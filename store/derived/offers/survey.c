@@ -257,9 +257,14 @@ enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offe
  * FILTER_BITS` set. */
 enum { FILTER_BITS = 1 << 16 };
 
+/* With more changed names than this, hardly any section's filter would rule them all out. */
+enum { FEW_NAMES = 64 };
+
 struct matcher {
     struct fc_offer_triggers *triggers;
     uint64_t filter[FILTER_BITS / 64];
+    uint32_t few_names[FEW_NAMES]; /* the changed names as an array, if they are so few */
+    size_t few_count;
 };
 
 /* Triggers the document if a name on its watch list has changed. The first name is skipped: it only
@@ -280,18 +285,68 @@ static void match_watch_list(struct matcher *matcher, uint32_t doc, struct fc_sp
     }
 }
 
-static enum fc_err match_stored(struct matcher *matcher, struct fc_txn *txn)
+/* Matches the stored watch lists of the sections from `first` to `last`. Appends all their names to
+ * `all_names`, unless that is NULL. */
+static enum fc_err match_sections(struct matcher *matcher, struct fc_txn *txn, uint32_t first,
+                                  uint32_t last, struct fc_buf *all_names)
 {
     const struct fc_page_table table = fc_offer_watched_table();
-    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_index_span(&table.prefix));
+    const struct fc_index_key from =
+        fc_offer_key_numbered(FC_OFFER_ROW_WATCHED, first << (FC_WATCH_SECTION_BITS - table.bits));
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(txn, FC_TABLE_INDEX, fc_index_span(&from), table.prefix.len);
     while (fc_kv_scan_next(&scan)) {
         struct fc_page_reader reader = fc_page_reader(scan.key, scan.value, table.bits);
-        while (fc_page_next(&reader))
+        if (reader.first >> FC_WATCH_SECTION_BITS > last)
+            break;
+        while (fc_page_next(&reader)) {
             match_watch_list(matcher, reader.doc, reader.record);
+            if (all_names)
+                fc_buf_append(all_names, reader.record.data, reader.record.len);
+        }
         if (reader.rest.len > 0)
             scan.err = FC_E_CORRUPT;
     }
     return fc_kv_scan_end(&scan);
+}
+
+/* Reads a section unless its filter rules out all changed names, and makes the filter if there is
+ * none. */
+static enum fc_err match_filtered(struct matcher *matcher, struct fc_offer_run *run,
+                                  uint32_t section)
+{
+    struct fc_watch_filters *filters = run->watch_filters;
+    struct fc_txn *txn = run->layers[0].txn;
+    if (!fc_watch_filters_may_match(filters, section, matcher->few_names, matcher->few_count))
+        return FC_OK;
+    if (fc_watch_filters_has(filters, section))
+        return match_sections(matcher, txn, section, section, NULL);
+
+    struct fc_buf all_names = {0};
+    const enum fc_err err = match_sections(matcher, txn, section, section, &all_names);
+    if (err == FC_OK && !all_names.failed)
+        fc_watch_filters_set(filters, section, fc_buf_span(&all_names));
+    fc_buf_finish(&all_names);
+    return err;
+}
+
+/* `tracked` has the documents with a stored watch list. It is used only with filters. */
+static enum fc_err match_stored(struct matcher *matcher, struct fc_offer_run *run,
+                                const struct fc_docs *tracked)
+{
+    if (!run->watch_filters || fc_docs_count(run->triggers.names) > FEW_NAMES)
+        return match_sections(matcher, run->layers[0].txn, 0, UINT32_MAX, NULL);
+
+    enum fc_err err = FC_OK;
+    uint32_t below = UINT32_MAX, doc;
+    matcher->few_count = fc_docs_up(run->triggers.names, 0, matcher->few_names, FEW_NAMES);
+    /* Visits the sections that have a tracked document, from the last to the first. */
+    while (err == FC_OK && fc_docs_down(tracked, below, &doc, 1) > 0) {
+        const uint32_t section = doc >> FC_WATCH_SECTION_BITS;
+        err = match_filtered(matcher, run, section);
+        below = section << FC_WATCH_SECTION_BITS;
+    }
+    return err;
 }
 
 enum fc_err fc_offer_survey_mark_due(struct fc_offer_run *run, const struct fc_offer_job *jobs,
@@ -305,7 +360,7 @@ enum fc_err fc_offer_survey_mark_due(struct fc_offer_run *run, const struct fc_o
     for (struct fc_doc_walk walk = {.docs = triggers->names}; fc_doc_walk_next(&walk);)
         matcher.filter[walk.doc % FILTER_BITS / 64] |= (uint64_t)1 << (walk.doc % 64);
     if (fc_docs_count(triggers->names) > 0)
-        err = match_stored(&matcher, run->layers[0].txn);
+        err = match_stored(&matcher, run, sets->of[FC_OFFERS_TRACKED]);
     for (size_t i = 0; i < count; i++)
         match_watch_list(&matcher, jobs[i].doc, fc_buf_span(&jobs[i].watched));
 

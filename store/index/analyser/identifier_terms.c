@@ -22,13 +22,10 @@ struct fc_filter_item fc_issuer_item(struct fc_span issuer)
     return fc_filter_item(FC_FILTER_ISSUER, fc_span(hash.b, 16));
 }
 
-/* Whether the entry must be processed further by store/derived/offers, which connects offers with
- * the entries that they link and with their attestations. */
-static bool needs_follow_up(const struct fc_entry *entry, const struct fc_description *about)
+/* Whether store/derived/offers has to read the entry even if it has no links. */
+static bool concerns_attestations(const struct fc_entry *entry, const struct fc_description *about)
 {
-    if (about->has_links || about->has_evidence)
-        return true;
-    if (fc_is_register_media_type(entry->media_type))
+    if (about->has_evidence || fc_is_register_media_type(entry->media_type))
         return true;
     /* Others may refer to an offer by its credential's id instead of its key. */
     const char *credential_id = about->credential ? about->credential->id : NULL;
@@ -36,12 +33,47 @@ static bool needs_follow_up(const struct fc_entry *entry, const struct fc_descri
            fc_document_is_offer(fc_span_str(about->kind));
 }
 
+static void add_key_hash(struct fc_buf *terms, unsigned column, struct fc_span key)
+{
+    const struct fc_hash hash = fc_key_hash(key);
+    fc_terms_add_number(terms, column, fc_get_be32(hash.b));
+}
+
+/* Adds nothing unless the columns can hold all links. A link that has found an entry may have
+ * brought further ones, and a size inherits from its service by other rules. */
+static void add_link_hashes(struct fc_buf *terms, const struct fc_description *about)
+{
+    if (about->links.count > FC_LINK_COLUMNS / FC_LINK_HASHES || about->assembled_from.count > 0 ||
+        about->links_cut || about->variant_of)
+        return;
+    for (uint32_t i = 0; i < about->links.count; i++) {
+        const struct fc_span iri = fc_span_str(about->links.items[i]);
+        const size_t before_fragment = strcspn(about->links.items[i], "#");
+        const unsigned first = FC_COLUMN_LINKS + (i * FC_LINK_HASHES);
+        fc_terms_add_number(terms, first + FC_LINK_AS_SUBJECT, fc_column_of_subject(iri));
+        add_key_hash(terms, first + FC_LINK_AS_KEY, iri);
+        add_key_hash(terms, first + FC_LINK_WITHOUT_FRAGMENT, fc_span(iri.data, before_fragment));
+    }
+}
+
+/* Marks an entry that store/derived/offers must connect with the entries that it links, or with its
+ * attestations. */
+static void add_follow_up(struct fc_buf *terms, const struct fc_entry *entry,
+                          const struct fc_description *about)
+{
+    const bool must_be_read = concerns_attestations(entry, about);
+    if (must_be_read || about->has_links)
+        fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_FOLLOW_UP}, 1);
+    if (!must_be_read)
+        add_link_hashes(terms, about);
+}
+
 void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
                              struct fc_span content, const struct fc_document *document)
 {
     const struct fc_span key = entry->key;
-    if (document && needs_follow_up(entry, &document->about))
-        fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_FOLLOW_UP}, 1);
+    if (document)
+        add_follow_up(terms, entry, &document->about);
     if (document && document->about.is_supporting)
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_SUPPORTING}, 1);
 

@@ -3,6 +3,9 @@
  * as ordinary terms would each need a row. They are therefore stored as 32-bit hashes in columns
  * (terms.h).
  *
+ * If an offer has a few links and nothing else to follow up, their hashes are stored in columns
+ * too. store/derived/offers can then tell without parsing it whether any leads to an entry.
+ *
  * This module also adds the markers FC_FILTER_FOLLOW_UP, FC_FILTER_SUPPORTING and FC_FILTER_GAIA_X,
  * which filter_values.h explains. */
 #ifndef FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H

@@ -50,7 +50,16 @@ enum fc_column {
     FC_COLUMN_ATTRIBUTES, /* and one more for each: see machine_values.h */
 };
 
-enum { FC_COLUMNS = FC_COLUMN_ATTRIBUTES + FC_ATTRIBUTES };
+/* The hashes by which a link's IRI may find an entry (identifier_terms.h). */
+enum fc_link_hash { FC_LINK_AS_SUBJECT, FC_LINK_AS_KEY, FC_LINK_WITHOUT_FRAGMENT };
+
+/* The last columns have these hashes for each of a document's first four links. */
+enum {
+    FC_LINK_HASHES = FC_LINK_WITHOUT_FRAGMENT + 1,
+    FC_LINK_COLUMNS = 4 * FC_LINK_HASHES,
+    FC_COLUMN_LINKS = FC_COLUMN_ATTRIBUTES + FC_ATTRIBUTES,
+    FC_COLUMNS = FC_COLUMN_LINKS + FC_LINK_COLUMNS,
+};
 
 /* Encoded terms are a header followed by items. The header is the generation (4 bytes), version
  * (8), status (1), from (4) and until (4), all big-endian. An item is a tag byte, a length byte and

@@ -305,15 +305,12 @@ static uint32_t find_in_table(const struct fc_hash_table *table, uint32_t subjec
 static enum fc_err build_subject_table(struct fc_offer_layer *layer, struct feed_subjects *feed)
 {
     struct column_page page = {0};
-    enum fc_err err = FC_OK;
+    enum fc_err err = fc_hash_table_reserve(&feed->docs, fc_docs_count(feed->visible));
     for (struct fc_doc_walk walk = {.docs = feed->visible};
          err == FC_OK && fc_doc_walk_next(&walk);) {
         uint32_t subject, same[FC_SAME_SUBJECT_MAX];
         err = read_subject(layer, &page, walk.doc, &subject);
-        if (subject == 0 || find_in_table(&feed->docs, subject, same) == FC_SAME_SUBJECT_MAX)
-            continue;
-        err = fc_hash_table_reserve(&feed->docs, 1);
-        if (err == FC_OK)
+        if (subject != 0 && find_in_table(&feed->docs, subject, same) < FC_SAME_SUBJECT_MAX)
             fc_hash_table_add(&feed->docs, subject, walk.doc);
     }
     return err;
@@ -332,9 +329,14 @@ static enum fc_err scan_page(struct fc_offer_layer *layer, uint32_t page, uint32
     const uint8_t *values = fc_column_page_values(row, scratch);
     if (!values)
         return FC_E_CORRUPT;
-    for (uint32_t i = 0; i < FC_COLUMN_PAGE; i++)
-        if (fc_get_be32(values + (i * sizeof subject)) == subject)
-            fc_docs_add(found, (page * FC_COLUMN_PAGE) + i);
+    /* Looking for the value's last byte with memchr is much faster than comparing every value. */
+    const uint8_t *end = values + FC_COLUMN_PAGE_BYTES;
+    for (const uint8_t *at = values; (at = memchr(at, (uint8_t)subject, (size_t)(end - at)));
+         at++) {
+        const size_t slot = (size_t)(at - values) / sizeof subject;
+        if (fc_get_be32(values + (slot * sizeof subject)) == subject)
+            fc_docs_add(found, (page * FC_COLUMN_PAGE) + (uint32_t)slot);
+    }
     return FC_OK;
 }
 

@@ -47,7 +47,7 @@ enum fc_err fc_offer_rows_exist(struct fc_txn *txn, struct fc_index_key prefix, 
     return fc_kv_scan_end(&scan);
 }
 
-enum { COUNTERS_BYTES = 8 };
+enum { COUNTERS_BYTES = 12 };
 
 enum fc_err fc_offer_counters_get(struct fc_txn *txn, struct fc_offer_counters *out)
 {
@@ -58,7 +58,8 @@ enum fc_err fc_offer_counters_get(struct fc_txn *txn, struct fc_offer_counters *
         return err;
     if (row.len != COUNTERS_BYTES)
         return FC_E_CORRUPT;
-    *out = (struct fc_offer_counters){fc_get_be32(row.data), fc_get_be32(row.data + 4)};
+    *out = (struct fc_offer_counters){fc_get_be32(row.data), fc_get_be32(row.data + 4),
+                                      fc_get_be32(row.data + 8)};
     return FC_OK;
 }
 
@@ -67,6 +68,7 @@ enum fc_err fc_offer_counters_put(struct fc_index *index, const struct fc_offer_
     uint8_t row[COUNTERS_BYTES];
     fc_put_be32(row, counters->evidence);
     fc_put_be32(row + 4, counters->changes);
+    fc_put_be32(row + 8, counters->batches);
     return fc_offer_row_put(index, fc_offer_key(FC_OFFER_ROW_COUNTERS), fc_span(row, sizeof row));
 }
 

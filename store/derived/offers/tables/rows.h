@@ -54,6 +54,7 @@ FC_MUST_USE enum fc_err fc_offer_rows_exist(struct fc_txn *txn, struct fc_index_
 struct fc_offer_counters {
     uint32_t evidence; /* the number of batches that changed evidence */
     uint32_t changes;  /* the serial number of the last 'n' row */
+    uint32_t batches;  /* the number of batches that ran a job, and so wrote watch lists */
 };
 
 FC_MUST_USE enum fc_err fc_offer_counters_get(struct fc_txn *txn, struct fc_offer_counters *out);

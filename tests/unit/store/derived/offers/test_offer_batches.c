@@ -11,6 +11,7 @@
 #include "node/formats/vc_proofs/issuer_checks.h"
 #include "store/derived/offers/batch.h"
 #include "store/derived/offers/lookup.h"
+#include "store/derived/offers/run.h"
 #include "tests/support/replica.h"
 
 #define assert_ok(call) assert_int_equal(call, FC_OK)
@@ -132,12 +133,158 @@ static void only_a_changed_identity_needs_a_batch(void **state)
     fc_test_batch_finish(&heartbeat);
 }
 
+/* -- links that lead nowhere at first ---------------------------------------------------------- */
+
+static void merge_index(void)
+{
+    bool more = true;
+    while (more) {
+        assert_ok(fc_replica_begin(node.replica));
+        assert_ok(fc_replica_tidy(node.replica, 1000, &more));
+        assert_ok(fc_replica_commit(node.replica));
+    }
+}
+
+/* Publishes and merges offers, each of which links a provider of its own that has no entry. */
+static void publish_unresolved(unsigned first, unsigned count)
+{
+    struct {
+        char key[32], text[TEXT_BYTES];
+    } *offers = test_calloc(count, sizeof *offers);
+    struct fc_test_batch batch = {0};
+    for (unsigned i = 0; i < count; i++) {
+        (void)snprintf(offers[i].key, sizeof offers[i].key, "urn:offer:%u", first + i);
+        (void)snprintf(offers[i].text, sizeof offers[i].text,
+                       "{" CONTEXT ",\"id\":\"%s\",\"type\":\"VerifiableCredential\","
+                       "\"credentialSubject\":{\"id\":\"%s#cs\",\"type\":\"gx:ServiceOffering\","
+                       "\"gx:name\":\"Storage\",\"gx:providedBy\":{\"id\":\"urn:company:%u#cs\"}}}",
+                       offers[i].key, offers[i].key, first + i);
+        fc_test_batch_put(&batch, offers[i].key, offers[i].text);
+    }
+    assert_ok(fc_test_publish(&node, &acme, &batch, NULL));
+    fc_test_batch_finish(&batch);
+    test_free(offers);
+}
+
+/* A link finds an entry by its subject, by its key, or by its key without the link's fragment. */
+enum target { BY_SUBJECT, BY_KEY, BY_KEY_WITHOUT_FRAGMENT, TARGETS };
+
+static void publish_provider(unsigned number, enum target target)
+{
+    char key[32], text[TEXT_BYTES];
+    (void)snprintf(key, sizeof key, "urn:%s:%u%s", target == BY_SUBJECT ? "credential" : "company",
+                   number, target == BY_KEY ? "#cs" : "");
+    /* Only in the first case is the company the entry's subject. */
+    if (target == BY_KEY_WITHOUT_FRAGMENT)
+        (void)snprintf(text, sizeof text,
+                       "{" CONTEXT
+                       ",\"id\":\"%s\",\"type\":\"gx:LegalPerson\",\"gx:name\":\"Acme\","
+                       "\"gx:subOrganisationOf\":{\"id\":\"%s#cs\",\"gx:name\":\"Acme Group\"}}",
+                       key, key);
+    else if (target == BY_KEY)
+        (void)snprintf(
+            text, sizeof text,
+            "{" CONTEXT ",\"id\":\"%s\",\"type\":\"gx:LegalPerson\",\"gx:name\":\"Acme\"}", key);
+    else
+        (void)snprintf(
+            text, sizeof text,
+            "{" CONTEXT ",\"id\":\"%s\",\"type\":\"VerifiableCredential\",\"credentialSubject\":{"
+            "\"id\":\"urn:company:%u#cs\",\"type\":\"gx:LegalPerson\",\"gx:name\":\"Acme\"}}",
+            key, number);
+    fc_test_publish_one(&node, &acme, key, text);
+}
+
+/* As a node does, this keeps its batch, and with it the filters of the watch lists. */
+static void run_batches(struct fc_offer_batch *batch)
+{
+    do {
+        assert_ok(fc_offer_batch_compute(batch, node.replica, &fc_issuer_checks, NULL, NULL));
+        assert_ok(fc_offer_batch_store(batch, node.replica));
+    } while (batch->more);
+}
+
+static void a_link_resolves_whichever_entry_comes_first(void **state)
+{
+    (void)state;
+    enum { MANY = 2500 }; /* three sections of watch lists */
+    struct fc_offer_batch batch = {0};
+    for (enum target target = 0; target < TARGETS; target++)
+        publish_provider(target, target);
+    publish_unresolved(0, MANY);
+    merge_index();
+    run_batches(&batch);
+    for (unsigned i = 0; i < MANY; i++)
+        assert_int_equal(is_assembled(i), i < TARGETS);
+
+    for (unsigned i = TARGETS; i < MANY; i += 100) {
+        publish_provider(i, i % TARGETS);
+        run_batches(&batch);
+        assert_true(is_assembled(i));
+        assert_false(is_assembled(i + 1));
+    }
+    fc_offer_batch_finish(&batch);
+}
+
+static void filters_follow_new_watch_lists(void **state)
+{
+    (void)state;
+    struct fc_offer_batch batch = {0};
+    publish_unresolved(0, 10);
+    run_batches(&batch);
+    for (unsigned i = 10; i < 20; i++) {
+        publish_provider(1000 + i, BY_KEY); /* nobody links it, but it has the filter made */
+        run_batches(&batch);
+        publish_unresolved(i, 1);
+        if (i % 2)
+            run_batches(&batch);
+        else /* with a batch of its own, of which the filters know nothing */
+            assert_ok(fc_offers_catch_up(node.replica, &fc_issuer_checks));
+        publish_provider(i, BY_KEY);
+        run_batches(&batch);
+        assert_true(is_assembled(i));
+    }
+    fc_offer_batch_finish(&batch);
+}
+
+static void compute_watch_list(struct fc_buf *out)
+{
+    struct fc_offer_batch batch = {0};
+    assert_ok(fc_offer_batch_compute(&batch, node.replica, &fc_issuer_checks, NULL, NULL));
+    assert_int_equal(batch.count, 1);
+    fc_buf_append(out, batch.jobs[0].watched.data, batch.jobs[0].watched.len);
+    fc_offer_batch_finish(&batch);
+}
+
+/* An offer that is not merged has no link columns yet, so its job parses it. Then its document is
+ * removed, and only the shortcut can come to the same list. */
+static void the_shortcut_watches_the_same_names_without_reading(void **state)
+{
+    (void)state;
+    struct fc_buf parsed = {0}, shortcut = {0};
+    publish_unresolved(0, 1);
+    compute_watch_list(&parsed);
+    merge_index();
+    assert_ok(fc_replica_begin(node.replica));
+    assert_ok(fc_kv_clear(node.replica->txn, FC_TABLE_CONTENT));
+    assert_ok(fc_replica_commit(node.replica));
+    compute_watch_list(&shortcut);
+    assert_int_equal(shortcut.len, parsed.len);
+    assert_memory_equal(shortcut.data, parsed.data, parsed.len);
+    fc_buf_finish(&parsed);
+    fc_buf_finish(&shortcut);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(subjects_are_found_in_the_same_feed_only, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(only_a_changed_identity_needs_a_batch, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_link_resolves_whichever_entry_comes_first, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(filters_follow_new_watch_lists, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(the_shortcut_watches_the_same_names_without_reading, set_up,
+                                        tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
