@@ -9,7 +9,7 @@ enum {
     BATCH_ENTRIES = 32,
     BATCH_BYTES_MAX = 256 * 1024, /* of rows and contents; a larger entry is alone in its batch */
     BATCHES = 256,                /* in the ring: so many are ahead of the caller */
-    DEEP_FACTOR = 4, /* a deep team has so many times more, and fills them so much faster */
+    DEEP_FACTOR = 2, /* a deep team has so many times more, and fills them so much faster */
     AHEAD_BYTES = 64 * 1024 * 1024, /* of rows and contents in the ring, about */
     BATCHES_FIRST = 24,             /* ahead of the caller at first */
     BATCHES_PER_STEP = 8,           /* submitted for each further one that may be ahead */

@@ -208,6 +208,21 @@ static struct word *add_word(struct fc_lexicon *lexicon, const struct waiting *w
     return word;
 }
 
+/* The items of a chunk take up to 64 MB, in which each small page would cost a fault. */
+static bool grow_items(struct fc_lexicon *lexicon)
+{
+    const size_t cap = lexicon->item_cap > 0 ? 4 * (size_t)lexicon->item_cap : 4096;
+    uint32_t *items = cap <= UINT32_MAX ? fc_wide_alloc(cap * sizeof *items) : NULL;
+    if (!items)
+        return false;
+    if (lexicon->item_count > 0)
+        memcpy(items, lexicon->items, lexicon->item_count * sizeof *items);
+    free(lexicon->items);
+    lexicon->items = items;
+    lexicon->item_cap = (uint32_t)cap;
+    return true;
+}
+
 /* For all that waits. */
 static enum fc_err make_room(struct fc_lexicon *lexicon)
 {
@@ -216,8 +231,9 @@ static enum fc_err make_room(struct fc_lexicon *lexicon)
         !fc_buf_extend(&lexicon->spelt, MOST))
         return FC_E_NOMEM;
     lexicon->spelt.len -= MOST;
-    size_t needed = (size_t)lexicon->item_count + WAITING_MAX;
-    return fc_reserve(lexicon->items, lexicon->item_cap, needed, 4096) ? FC_OK : FC_E_NOMEM;
+    if ((size_t)lexicon->item_count + WAITING_MAX > lexicon->item_cap && !grow_items(lexicon))
+        return FC_E_NOMEM;
+    return FC_OK;
 }
 
 static struct word *find_or_add(struct fc_lexicon *lexicon, const struct waiting *waiting)
