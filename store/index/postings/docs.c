@@ -160,6 +160,11 @@ size_t fc_docs_up(const struct fc_docs *docs, uint32_t from, uint32_t *out, size
     return roaring_read_uint32_iterator(&at, out, (uint32_t)max);
 }
 
+void fc_docs_list_all(const struct fc_docs *docs, uint32_t *out)
+{
+    roaring_bitmap_to_uint32_array(bitmap(docs), out);
+}
+
 uint32_t fc_docs_chunk(const struct fc_docs *docs, uint32_t from)
 {
     uint32_t doc;

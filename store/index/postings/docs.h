@@ -33,6 +33,9 @@ struct fc_docs *fc_docs_and_of(const struct fc_docs *a, const struct fc_docs *b)
 size_t fc_docs_down(const struct fc_docs *docs, uint32_t below, uint32_t *out, size_t max);
 size_t fc_docs_up(const struct fc_docs *docs, uint32_t from, uint32_t *out, size_t max);
 
+/* All numbers, ascending, in less than half the time of fc_docs_up. `out` must hold fc_docs_count. */
+void fc_docs_list_all(const struct fc_docs *docs, uint32_t *out);
+
 /* The value a chunk is kept as: numbers, runs or bits, whichever is shortest. Appends. All numbers
  * of the set must be of that chunk, and there must be one. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_docs_pack(const struct fc_docs *docs, uint32_t chunk,

@@ -20,7 +20,6 @@ enum {
     /* With up to this many hits in a chunk, counting from the store is just as fast. */
     FEW_HITS = 256,
     FULL_BYTES = 24 * 1024 * 1024, /* at this size, the cache loads nothing more */
-    BATCH_DOCS = 2048,
 };
 
 /* A distinct list of values, which may be empty. Its index in the column's `entries` is its
@@ -288,21 +287,21 @@ struct counting {
     uint32_t *counts[FC_FACETS_INDEXED];
 };
 
-static void count_codes(struct counting *counting, const struct fc_docs *docs)
+static enum fc_err count_codes(struct counting *counting, const struct fc_docs *docs)
 {
-    uint32_t list[BATCH_DOCS];
-    for (uint32_t from = 0;;) {
-        size_t count = fc_docs_up(docs, from, list, BATCH_DOCS);
-        if (count == 0)
-            return;
-        for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
-            const uint16_t *codes = counting->chunk->columns[facet].codes;
-            uint32_t *counts = counting->counts[facet];
-            for (size_t i = 0; counts && i < count; i++)
-                counts[codes[list[i] % FC_DOCS_CHUNK]]++;
-        }
-        from = list[count - 1] + 1;
+    const size_t count = fc_docs_count(docs);
+    uint32_t *list = malloc((count + 1) * sizeof *list);
+    if (!list)
+        return FC_E_NOMEM;
+    fc_docs_list_all(docs, list);
+    for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
+        const uint16_t *codes = counting->chunk->columns[facet].codes;
+        uint32_t *counts = counting->counts[facet];
+        for (size_t i = 0; counts && i < count; i++)
+            counts[codes[list[i] % FC_DOCS_CHUNK]]++;
     }
+    free(list);
+    return FC_OK;
 }
 
 /* Passes each code's count to the caller, for every value in its list. */
@@ -348,7 +347,7 @@ static enum fc_err count_chunk(const struct chunk *chunk, const struct fc_docs *
     if (err == FC_OK && counting.inverse)
         fc_docs_minus(scanned, docs);
     if (err == FC_OK)
-        count_codes(&counting, scanned);
+        err = count_codes(&counting, scanned);
     for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
         if (err == FC_OK && counter->facets & 1u << facet)
             err = report_counts(&counting, facet);
