@@ -86,13 +86,31 @@ static bool read_price(struct fc_span text, struct fc_sheet_price *out)
     return read_amount_and_unit(line, out);
 }
 
+/* The steps of an import ask about the same cell ten times, and in between about its bare amount,
+ * which is quick to read. So each thread remembers the last price that had more than an amount. */
+static _Thread_local struct {
+    char text[FC_PRICE_TEXT_BYTES];
+    size_t len; /* 0 if there is none */
+    struct fc_sheet_price price;
+} last_price;
+
 bool fc_sheet_split_price(struct fc_span text, struct fc_sheet_price *out)
 {
-    *out = (struct fc_sheet_price){0};
-    if (read_price(text, out))
+    if (text.len > 0 && fc_span_eq(text, fc_span(last_price.text, last_price.len))) {
+        *out = last_price.price;
         return true;
+    }
     *out = (struct fc_sheet_price){0};
-    return false;
+    if (!read_price(text, out)) {
+        *out = (struct fc_sheet_price){0};
+        return false;
+    }
+    if (strlen(out->amount) < text.len) {
+        memcpy(last_price.text, text.data, text.len);
+        last_price.len = text.len;
+        last_price.price = *out;
+    }
+    return true;
 }
 
 static bool is_price(struct fc_span text)

@@ -183,6 +183,9 @@ static inline const char *fc_sheet_format_unit_of(const struct fc_sheet_reading 
 size_t fc_sheet_find_headings(const struct fc_workbook *book, size_t worksheet, size_t *row,
                               const char **language);
 
+/* Whether a row near the top of the first worksheet has the headings of at least two fields. */
+bool fc_sheet_has_heading_row(const struct fc_workbook *book);
+
 /* Fills `layouts` and `slots`. Returns FC_E_FORMAT or FC_E_BOUND after reporting the problem, or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading);

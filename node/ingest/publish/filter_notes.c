@@ -1,6 +1,7 @@
 #include "node/ingest/publish/filter_notes.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "node/os/clock.h"
 #include "store/core/record/record.h"
@@ -152,8 +153,12 @@ void fc_filter_notes_add_document(struct fc_filter_notes *notes, const struct fc
 {
     const struct fc_document_extras extras = {.find = find_link, .ctx = notes};
     struct fc_document document;
-    if (!reporter->wants_notes ||
-        fc_document_index_cached(NULL, bytes, &extras, &document, NULL, NULL) != FC_OK)
+    if (!reporter->wants_notes)
+        return;
+    if (!notes->description_cache)
+        notes->description_cache = calloc(1, sizeof *notes->description_cache);
+    if (fc_document_index_cached(notes->description_cache, bytes, &extras, &document, NULL, NULL) !=
+        FC_OK)
         return;
     if (document.key)
         fc_filter_notes_add(notes, reporter, document.key, &document.about);
@@ -176,4 +181,6 @@ void fc_filter_notes_close(struct fc_filter_notes *notes, const struct fc_report
                        notes->unlisted_offers, notes->unclear_offers, notes->offers);
     fc_hash_map_finish(&notes->services);
     fc_arena_finish(&notes->arena);
+    free(notes->description_cache);
+    notes->description_cache = NULL;
 }

@@ -4,6 +4,7 @@
 #define FC_NODE_INGEST_PUBLISH_FILTER_NOTES_H
 
 #include "node/ingest/publish/reporter.h"
+#include "store/model/description/cache.h"
 #include "store/model/description/description.h"
 #include "store/util/arena.h"
 #include "store/util/hash_map.h"
@@ -19,6 +20,7 @@ struct fc_filter_notes { /* start with a zeroed struct */
     void *ctx;
     struct fc_hash_map services; /* by the hashes of their keys */
     struct fc_arena arena;
+    struct fc_desc_cache *description_cache; /* may be NULL */
 };
 
 void fc_filter_notes_add(struct fc_filter_notes *notes, const struct fc_reporter *reporter,

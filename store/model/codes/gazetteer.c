@@ -227,10 +227,11 @@ void fc_gazetteer_each_match(struct fc_span text,
             each(ctx, &place);
         }
     }
+    const char *const *named_by_code = find_region(iri);
     for (size_t i = 0; i < REGIONS; i++) {
         const char *code = regions[i][0];
-        const bool matches =
-            region_hashes[i][0] == hash || region_hashes[i][1] == hash || strcmp(code, iri) == 0;
+        const bool matches = region_hashes[i][0] == hash || region_hashes[i][1] == hash ||
+                             regions[i] == named_by_code;
         if (matches && is_nuts_code(code)) {
             struct fc_gazetteer_place place = {.country = fc_country_find(fc_span(code, 2)),
                                                .name = regions[i][1]};

@@ -48,14 +48,25 @@ static size_t count_fields(const struct fc_workbook *book, size_t row, const cha
     return has_title || (has_id && count > 1) ? count : 0;
 }
 
-/* Recognising a heading is slow. This usually rules a row of data out by its first few cells. */
+static bool is_plain_number(const char *text)
+{
+    return !text[strspn(text, "0123456789.,")];
+}
+
+/* Recognising a heading is slow. A row of data is usually ruled out by its numbers, or else by its
+ * first few cells. */
 static bool has_more_headings_than(const struct fc_workbook *book, size_t row, size_t count)
 {
     const struct fc_cell *cells = book->cells + book->rows[row].first;
     size_t possible = book->rows[row].count;
-    for (size_t i = 0; i < book->rows[row].count && possible > count; i++)
-        if (!fc_machine_heading_is_known(fc_workbook_text(book, cells[i].text)))
+    for (size_t i = 0; i < book->rows[row].count; i++)
+        if (is_plain_number(fc_workbook_text(book, cells[i].text)))
             possible--;
+    for (size_t i = 0; i < book->rows[row].count && possible > count; i++) {
+        const char *text = fc_workbook_text(book, cells[i].text);
+        if (!is_plain_number(text) && !fc_machine_heading_is_known(text))
+            possible--;
+    }
     return possible > count;
 }
 
@@ -76,6 +87,16 @@ size_t fc_sheet_find_headings(const struct fc_workbook *book, size_t worksheet, 
         }
     }
     return best;
+}
+
+bool fc_sheet_has_heading_row(const struct fc_workbook *book)
+{
+    const struct fc_worksheet *sheet = &book->worksheets[0];
+    const char *language;
+    for (size_t i = 0; i < sheet->count && i < FC_HEADING_ROWS; i++)
+        if (count_fields(book, sheet->first + i, &language) > 1)
+            return true;
+    return false;
 }
 
 static bool is_same_slot(const struct fc_heading *a, enum fc_sheet_field_id field, const char *tag)

@@ -30,8 +30,6 @@ static bool begins_like_turtle(struct fc_span text)
 bool fc_sheet_is(struct fc_span bytes)
 {
     struct fc_workbook book;
-    const char *language;
-    size_t row = 0, fields = 0;
     if (fc_workbook_detect(bytes))
         return true;
     if (bytes.len > SAMPLE_BYTES)
@@ -43,13 +41,13 @@ bool fc_sheet_is(struct fc_span bytes)
     /* The sample may be cut anywhere, so use the rows that were read before any error. */
     enum fc_err err = fc_workbook_read(
         bytes, &(struct fc_workbook_options){.is_heading = fc_machine_heading_is_known}, &book);
-    /* The first cell is checked again, because it has now been decoded to UTF-8. Text counts as a
-     * sheet if a row has at least two known headings. */
-    if (err != FC_E_NOMEM && book.is_csv && book.row_count > 0 &&
-        !begins_like_a_document(fc_span_str(fc_workbook_text(&book, book.cells[0].text))))
-        fields = fc_sheet_find_headings(&book, 0, &row, &language);
+    /* The first cell is checked again, because it has now been decoded to UTF-8. */
+    const bool is_sheet =
+        err != FC_E_NOMEM && book.is_csv && book.row_count > 0 &&
+        !begins_like_a_document(fc_span_str(fc_workbook_text(&book, book.cells[0].text))) &&
+        fc_sheet_has_heading_row(&book);
     fc_workbook_finish(&book);
-    return fields > 1;
+    return is_sheet;
 }
 
 /* Finds the first word that is not ASCII, from which the user can tell whether the guessed code

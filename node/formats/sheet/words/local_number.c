@@ -50,6 +50,8 @@ bool fc_local_is_placeholder(const char *text)
 size_t fc_local_space_length(struct fc_span text)
 {
     static const char *const spaces[] = {" ", "\u00a0", "\u202f", "\u2009"};
+    if (text.len > 0 && text.data[0] < 0x80)
+        return text.data[0] == ' ';
     for (size_t i = 0; i < sizeof spaces / sizeof spaces[0]; i++)
         if (fc_span_begins(text, fc_span_str(spaces[i])))
             return strlen(spaces[i]);
