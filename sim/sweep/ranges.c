@@ -53,11 +53,15 @@ static bool read_range(const char *text, struct range *out)
            (!colon || read_number(colon + 1, end, &out->step));
 }
 
+/* Whether the key takes "A..B" as a single value, as a range of bandwidths. No parameter of a
+ * module does, and setting one proves nothing: its value is only read when the module is loaded. */
 static bool is_one_value(const struct fc_sweep *sweep, const char *key, const char *value)
 {
     char assignment[FC_SCENARIO_TEXT_MAX];
     struct fc_scenario scenario;
     struct fc_error ignored;
+    if (strncmp(key, "modules.", strlen("modules.")) == 0)
+        return false;
     snprintf(assignment, sizeof assignment, "%s=%s", key, value);
     const bool is_valid = fc_scenario_copy(&sweep->base, &scenario) == FC_OK &&
                           fc_scenario_set(&scenario, assignment, &ignored) == FC_OK;
