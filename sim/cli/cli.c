@@ -272,6 +272,7 @@ static void print_dissemination(const struct fc_summary *summary)
 static void print_rest(const struct fc_summary *summary)
 {
     print_as(summary, "bytes that cross a border", FC_MEASURE_CROSS_BORDER, "share");
+    print_as(summary, "peak load of the busiest edge", FC_MEASURE_EDGE_UTILIZATION_PEAK, "share");
     print_value(summary, "links per node, mean", FC_MEASURE_DEGREE_MEAN);
     print_value(summary, "hops between two nodes, mean", FC_MEASURE_PATH_MEAN);
     print_value(summary, "clustering", FC_MEASURE_CLUSTERING);
@@ -282,7 +283,8 @@ static void print_rest(const struct fc_summary *summary)
     print_value(summary, "  oldest copy in any sample", FC_MEASURE_AGE_MAX_US);
     print_value(summary, "    within its feed's country", FC_MEASURE_AGE_DOMESTIC_MAX_US);
     print_value(summary, "catch-up of a node, mean", FC_MEASURE_CATCH_UP_MEAN_US);
-    print_value(summary, "  bytes received", FC_MEASURE_CATCH_UP_BYTES);
+    print_value(summary, "  maximum", FC_MEASURE_CATCH_UP_MAX_US);
+    print_value(summary, "  bytes received, mean", FC_MEASURE_CATCH_UP_BYTES);
     print_value(summary, "newcomers", FC_MEASURE_NEWCOMERS);
     print_value(summary, "  eclipsed", FC_MEASURE_ECLIPSED);
     print_as(summary, "    share of those judged", FC_MEASURE_ECLIPSED_SHARE, "share");

@@ -104,10 +104,9 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
     /* Count the open deltas that the node lacks. */
     for (uint32_t i = 0; i < results->open_count; i++) {
         const struct fc_result_delta *delta = &results->deltas[results->open[i]];
-        uint64_t missing_bits = delta->flight.wanted[node / 64] & ~delta->flight.have[node / 64];
-        if ((missing_bits >> (node % 64)) & 1) {
+        if (fc_results_lacks(delta, node)) {
             row.missing++;
-            row.missing_bytes += delta->bytes;
+            row.missing_bytes += delta->fetched_bytes;
         }
     }
 
@@ -144,14 +143,21 @@ void fc_catch_up_waive(struct fc_results *results, uint64_t at_us, uint32_t delt
             fc_catch_up_advance(results, at_us, 64 * word + (uint32_t)__builtin_ctzll(bits), delta);
 }
 
-/* Fills in the catch-up measures in `value`, which is indexed by enum fc_measure. Only completed
- * catch-ups that began after the warm-up (`measure_us`) count. */
-void fc_catch_up_summarize(const struct fc_results *results, double *value)
+/* Fills in the catch-up measures. Only completed catch-ups that began after the warm-up
+ * (`measure_us`) count. */
+void fc_catch_up_summarize(const struct fc_results *results, struct fc_summary *summary)
 {
+    double *value = summary->value;
     uint64_t count = 0, sum_us = 0, max_us = 0, bytes = 0;
     for (uint32_t i = 0; i < results->catch_up_count; i++) {
         const struct fc_result_catch_up *row = &results->catch_ups[i];
-        if (row->done_us == UINT64_MAX || row->at_us < results->config.measure_us)
+        if (row->at_us < results->config.measure_us)
+            continue;
+        fc_warn(&summary->warnings, "catch-up-unfinished",
+                fc_catch_up_of(results, row->node) == row,
+                "a node was still catching up when the run ended, so the catch-up times are too "
+                "low; catchups.csv lists it without a time");
+        if (row->done_us == UINT64_MAX)
             continue;
         uint64_t took_us = row->done_us - row->at_us;
         count++;

@@ -6,7 +6,7 @@
 
 bool fc_results_wants_events(const struct fc_results *results)
 {
-    return results->events != NULL;
+    return results->events != NULL || results->config.recounts;
 }
 
 static void note_failure(struct fc_results *results)
@@ -18,6 +18,8 @@ static void note_failure(struct fc_results *results)
 void fc_results_event(struct fc_results *results, const struct fc_results_event *event)
 {
     FILE *out = results->events;
+    if (results->config.recounts)
+        fc_recount_add(results, event);
     if (!out)
         return;
     errno = 0;

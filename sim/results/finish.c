@@ -53,7 +53,7 @@ void fc_results_cost_read(struct fc_results_cost *cost, const struct fc_results_
 
 struct reckoning { /* over measured deltas */
     uint64_t deltas, wanted, reached, whole, timed_deltas, last_sum_us, hops_sum, hops_count;
-    uint64_t hops_max, duplicates, floor, startup;
+    uint64_t hops_max, duplicates, startup;
     double worst, rmr_sum;
     uint64_t rmr_count;
     uint64_t *last_us;
@@ -69,13 +69,13 @@ static void reckon_delta(struct reckoning *sum, const struct fc_result_delta *de
     sum->reached += delta->reached;
     sum->whole += delta->reached == delta->wanted;
     sum->duplicates += delta->duplicates;
-    sum->floor += delta->bytes * delta->wanted;
     sum->worst = share < sum->worst ? share : sum->worst;
     sum->startup += delta->startup;
     if (!steady)
         return;
     if (delta->reached > delta->newcomers) {
-        sum->rmr_sum += (double)delta->payloads / (delta->reached - delta->newcomers) - 1;
+        uint64_t payloads = delta->payloads - delta->newcomer_payloads;
+        sum->rmr_sum += (double)payloads / (delta->reached - delta->newcomers) - 1;
         sum->rmr_count++;
     }
     if (delta->hops_known > 0) {
@@ -150,9 +150,9 @@ static void fill_traffic(const struct fc_results *results, const struct reckonin
             (double)results->bytes_measured[i] / nodes_of(results);
     }
     value[FC_MEASURE_BYTES] = (double)bytes;
-    value[FC_MEASURE_BYTES_FLOOR] = (double)sum->floor;
-    if (sum->floor > 0)
-        value[FC_MEASURE_BYTES_RATIO] = (double)bytes / (double)sum->floor;
+    value[FC_MEASURE_BYTES_FLOOR] = (double)results->floor.bytes;
+    if (results->floor.bytes > 0)
+        value[FC_MEASURE_BYTES_RATIO] = (double)bytes / (double)results->floor.bytes;
     if (sum->deltas > 0)
         value[FC_MEASURE_CONTROL] = (double)results->control_measured / (double)sum->deltas;
     value[FC_MEASURE_DUPLICATES] = (double)sum->duplicates;
@@ -174,32 +174,6 @@ static void fill_deltas(const struct reckoning *sum, double *value)
         value[FC_MEASURE_LDH_MEAN] = (double)sum->hops_sum / (double)sum->hops_count;
         value[FC_MEASURE_LDH_MAX] = (double)sum->hops_max;
     }
-}
-
-static void fill_faults(const struct fc_results *results, double *value)
-{
-    uint64_t ended = 0, slowest_us = 0, bytes = 0, missing = 0;
-    bool all = true;
-    for (uint32_t i = 0; i < results->fault_count; i++) {
-        const struct fc_result_fault *fault = &results->faults[i];
-        if (fault->end_us == UINT64_MAX || fault->end_us < results->config.measure_us)
-            continue;
-        ended++;
-        all = all && fault->converged;
-        bytes += fault->bytes;
-        missing += fault->missing_bytes;
-        if (fault->last_us - fault->end_us > slowest_us)
-            slowest_us = fault->last_us - fault->end_us;
-    }
-    value[FC_MEASURE_FAULTS] = (double)ended;
-    if (ended == 0)
-        return;
-    if (all)
-        value[FC_MEASURE_CONVERGE_MAX_US] = (double)slowest_us;
-    value[FC_MEASURE_HEAL_BYTES] = (double)bytes;
-    value[FC_MEASURE_HEAL_MISSING] = (double)missing;
-    if (all && missing > 0)
-        value[FC_MEASURE_HEAL_RATIO] = (double)bytes / (double)missing;
 }
 
 static void fill_decisions(const struct fc_results *results, double *value)
@@ -257,6 +231,7 @@ static void excuse(struct fc_results *results)
     for (uint32_t i = results->open_count; i-- > 0;) {
         struct fc_result_delta *delta = &results->deltas[results->open[i]];
         delta->wanted = delta->reached + fc_results_missing(results, delta);
+        fc_floor_add_missing(results, delta);
         if (delta->measured)
             fc_results_class_missing(results, delta);
         fc_results_close(results, results->open[i]);
@@ -273,6 +248,7 @@ static void warn_of_limits(const struct fc_results *results, struct fc_warnings 
     fc_warn(warnings, "fault-row-limit", over->faults,
             "only the first %d faults are in faults.csv and in the figures of convergence",
             FC_RESULTS_FAULTS_MAX);
+    fc_periods_warn(&results->periods, warnings);
     fc_warn(warnings, "state-row-limit", over->changes,
             "states.csv has reached its limit of %d rows; later changes are missing",
             FC_CHANGES_MAX);
@@ -349,10 +325,10 @@ enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
         fc_results_finish_classes(results, summary);
         fc_freshness_summarize(results, summary);
         fill_stores(results, summary->value);
-        fill_faults(results, summary->value);
+        fc_recovery_summarize(results, summary->value);
         fill_decisions(results, summary->value);
         fill_cost(results, cost, summary->value);
-        fc_catch_up_summarize(results, summary->value);
+        fc_catch_up_summarize(results, summary);
         warn_of_limits(results, &summary->warnings);
         warn_of_startup(results, summary);
     } else {

@@ -87,16 +87,12 @@ static struct fc_freshness_row *cell_of(const struct census *census, uint32_t or
     return &census->cells[((size_t)origin * census->classes) + receiver];
 }
 
-static bool is_receiver(const struct fc_results *results, uint32_t node)
-{
-    return (results->up_honest[node / 64] >> (node % 64)) & 1;
-}
-
-/* Whether the feeds of this host are counted: it must be honest, and must not have left for
- * good. */
+/* Whether the feeds of this host are counted: it must be honest, must have joined, and must not
+ * have left for good. */
 static bool is_origin(const struct fc_results *results, uint32_t host)
 {
-    return host != FC_RESULTS_NONE && !results->nodes[host].dishonest && !results->nodes[host].left;
+    return host != FC_RESULTS_NONE && !results->nodes[host].dishonest &&
+           !results->nodes[host].left && fc_results_joined_us(results, host) != UINT64_MAX;
 }
 
 /* Counts a copy for each pair of a feed in class `origin` and a node in class `receiver`. */
@@ -125,7 +121,7 @@ static uint32_t group_of(const struct census *census, const struct fc_results *r
 static void count_copies(const struct census *census, const struct fc_results *results)
 {
     for (uint32_t node = 0; node < results->config.nodes; node++)
-        if (is_receiver(results, node))
+        if (fc_results_is_running(results, node))
             census->receivers[group_of(census, results, node)]++;
     for (uint32_t feed = 0; feed < results->config.feeds; feed++) {
         const uint32_t host = results->feed_host[feed];
@@ -139,7 +135,7 @@ static void count_copies(const struct census *census, const struct fc_results *r
     /* A feed on its own host is the original, not a copy. */
     for (uint32_t feed = 0; feed < results->config.feeds; feed++) {
         const uint32_t host = results->feed_host[feed];
-        if (!is_origin(results, host) || !is_receiver(results, host))
+        if (!is_origin(results, host) || !fc_results_is_running(results, host))
             continue;
         const uint32_t class = class_of(results, host);
         cell_of(census, class, class)->all.copies--;
@@ -157,13 +153,19 @@ static void add_counts(struct fc_freshness_counts *sum, const struct fc_freshnes
         sum->age_max_us = more->age_max_us;
 }
 
+/* A node had no copy before it joined, so none can have been stale for longer than that. */
+static uint64_t stale_since_us(const struct fc_results *results,
+                               const struct fc_result_delta *delta, uint32_t node)
+{
+    if (results->nodes[node].joined_us > delta->at_us)
+        return results->nodes[node].joined_us;
+    return delta->at_us;
+}
+
 /* Counts the nodes that lack this delta, unless they lack an older one of its feed too. */
 static void count_stale(const struct census *census, const struct fc_results *results,
                         const struct fc_result_delta *delta, uint64_t at_us)
 {
-    const uint64_t age_us = at_us - delta->at_us;
-    const struct fc_freshness_counts stale_copy = {
-        .stale = 1, .age_sum_us = age_us, .age_max_us = age_us};
     const uint32_t origin = class_of(results, delta->node);
     const uint16_t country = census->country_of[delta->node];
     for (uint32_t word = 0; word < results->words; word++) {
@@ -172,6 +174,9 @@ static void count_stale(const struct census *census, const struct fc_results *re
         census->counted[word] |= missing;
         for (; missing != 0; missing &= missing - 1) {
             const uint32_t node = (64 * word) + (uint32_t)__builtin_ctzll(missing);
+            const uint64_t age_us = at_us - stale_since_us(results, delta, node);
+            const struct fc_freshness_counts stale_copy = {
+                .stale = 1, .age_sum_us = age_us, .age_max_us = age_us};
             struct fc_freshness_row *cell = cell_of(census, origin, class_of(results, node));
             add_counts(&cell->all, &stale_copy);
             if (country != 0 && census->country_of[node] == country)

@@ -3,7 +3,8 @@
  *
  * A feed's host is the node that publishes it. A copy is one feed on any other running, honest
  * node. It is stale while the node lacks one of the feed's deltas, and its age is the time since
- * the oldest of those was published. Freshness is the share of copies that are not stale.
+ * the oldest of those was published, or since the node joined if that was later. Freshness is the
+ * share of copies that are not stale.
  *
  * Copies are counted at the end of each interval of the time series. They are grouped by the class
  * of the feed's host (the "origin") and the class of the node (the "receiver"). A class is a named

@@ -28,6 +28,16 @@ void fc_histogram_add(struct fc_histogram *histogram, uint64_t value)
     histogram->buckets[fc_histogram_bucket(value)]++;
 }
 
+void fc_histogram_merge(struct fc_histogram *sum, const struct fc_histogram *more)
+{
+    sum->count += more->count;
+    sum->sum += more->sum;
+    if (more->max > sum->max)
+        sum->max = more->max;
+    for (uint32_t i = 0; i <= fc_histogram_bucket(more->max); i++)
+        sum->buckets[i] += more->buckets[i];
+}
+
 uint64_t fc_histogram_quantile(const struct fc_histogram *histogram, double share)
 {
     uint64_t rank = (uint64_t)ceil(share * (double)histogram->count), seen = 0;

@@ -11,6 +11,7 @@ struct fc_histogram { /* all zero is empty */
     uint64_t buckets[FC_HISTOGRAM_BUCKETS];
 };
 void fc_histogram_add(struct fc_histogram *histogram, uint64_t value);
+void fc_histogram_merge(struct fc_histogram *sum, const struct fc_histogram *more);
 /* The middle of the bucket that holds the value of this rank: at least `share` of all lie at or
  * below its end. 0 when empty. */
 uint64_t fc_histogram_quantile(const struct fc_histogram *histogram, double share);

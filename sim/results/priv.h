@@ -4,8 +4,12 @@
 
 #include <stdio.h>
 
+#include "sim/results/floor.h"
 #include "sim/results/freshness.h"
 #include "sim/results/histogram.h"
+#include "sim/results/periods.h"
+#include "sim/results/recount.h"
+#include "sim/results/recovery.h"
 #include "sim/results/results.h"
 #include "store/util/hash_map.h"
 
@@ -36,6 +40,9 @@ struct fc_result_node {
     uint32_t backlog;  /* deltas published before its first start */
     uint32_t catch_up; /* row of its current catch-up, from 1; 0: none */
     uint64_t up_since_us;
+    uint64_t joined_us;          /* its first start; 0 if it was seeded */
+    uint64_t start_number;       /* the place of its latest start among those of all nodes */
+    uint64_t missing_counted_us; /* a recovery has counted what it lacks of the earlier deltas */
     uint64_t bytes_out[FC_TRAFFIC_COUNT], bytes_in[FC_TRAFFIC_COUNT];
     uint64_t delivered, duplicates;
     struct fc_result_class *class; /* or NULL */
@@ -52,6 +59,7 @@ struct fc_result_arrival {
 /* What is kept of a delta until it is everywhere. */
 struct fc_result_flight {
     uint64_t *wanted, *have;            /* a bit for each node */
+    uint64_t *pushed;                   /* the same: a payload came. NULL in a reopened delta */
     uint16_t *hops;                     /* NULL in a reopened delta */
     struct fc_result_arrival *arrivals; /* of wanted nodes, in the order of time */
     uint32_t arrival_cap;
@@ -59,6 +67,8 @@ struct fc_result_flight {
 struct fc_result_delta {
     uint32_t node, feed;
     uint64_t version, bytes, at_us, farthest_direct_us;
+    uint64_t packed_bytes, fetched_bytes;
+    uint32_t period;                 /* its index in `periods`, if it is measured */
     uint32_t older;                  /* published before it in this feed; FC_RESULTS_NONE */
     uint32_t open_older, open_newer; /* the same of those that are open */
     uint32_t open_index;             /* where it stands among all open ones */
@@ -67,6 +77,7 @@ struct fc_result_delta {
     uint32_t since_startup; /* n: the nth delta after start-up on a tree built during it; or 0 */
     uint32_t hops_known, hops_max;
     uint64_t hops_sum, payloads, duplicates;
+    uint64_t newcomer_payloads; /* among `payloads`: those that went to such newcomers */
     uint64_t p50_us, p95_us, p99_us, last_us; /* of timed arrivals, when it is closed */
     bool measured;
     bool preloaded; /* stands for what its feed held before the run */
@@ -88,9 +99,9 @@ struct fc_result_change {
 struct fc_result_fault {
     char what[32];
     uint32_t nodes;
-    uint64_t at_us, end_us, last_us; /* end UINT64_MAX: goes on */
-    uint64_t missing_bytes, bytes_before, bytes_newer, bytes;
-    bool active, converged;
+    uint64_t at_us, end_us; /* end UINT64_MAX: goes on */
+    uint64_t lifted_us;     /* the same, or earlier if another fault undid it */
+    uint32_t recovery;      /* its index in `recoveries`; FC_RESULTS_NONE until it ends */
     uint32_t decisions,
         decisions_spread; /* records that it signed, and those that are everywhere */
     uint64_t decided_us;  /* when the last of those arrived */
@@ -129,6 +140,7 @@ struct fc_results {
     struct fc_result_node *nodes;
     uint64_t *up_honest; /* bitmap: up and honest */
     uint32_t up_count, here_count;
+    uint64_t start_count; /* how often any node has started */
     struct fc_result_delta *deltas;
     uint32_t delta_count, delta_cap;
     uint32_t *feed_newest, *feed_open; /* by feed */
@@ -145,14 +157,35 @@ struct fc_results {
     uint32_t change_count, change_cap;
     uint64_t *scratch; /* bitmap */
     struct fc_result_fault *faults;
-    uint32_t fault_count, fault_cap, fault_active;
+    uint32_t fault_count, fault_cap;
+    struct fc_recoveries recoveries;
+    struct fc_periods periods;
+    struct fc_floor floor;
+    struct fc_recount recount;
     struct fc_result_link *links;
     uint32_t link_count, link_cap;
     struct fc_hash_map pairs; /* sender and receiver -> number of payloads (uint64_t) */
     uint32_t fastest, slowest, samples[FC_SAMPLES_MAX];
     uint32_t sample_count, sample_stride, closed_count;
-    uint64_t bytes_all, bytes_measured[FC_TRAFFIC_COUNT], control_measured, end_us;
+    uint64_t bytes_measured[FC_TRAFFIC_COUNT], control_measured, end_us;
 };
+
+static inline bool fc_bitmap_has(const uint64_t *bitmap, uint32_t index)
+{
+    return (bitmap[index / 64] >> (index % 64)) & 1;
+}
+
+/* Whether the node is up, honest and a member. */
+static inline bool fc_results_is_running(const struct fc_results *results, uint32_t node)
+{
+    return fc_bitmap_has(results->up_honest, node);
+}
+
+/* Whether the node should get this open delta, and does not have it. */
+static inline bool fc_results_lacks(const struct fc_result_delta *delta, uint32_t node)
+{
+    return fc_bitmap_has(delta->flight.wanted, node) && !fc_bitmap_has(delta->flight.have, node);
+}
 
 /* Whether a delta counts towards latencies, hops and redundancy. Those of start-up count only if
  * there are no others. */
@@ -169,7 +202,7 @@ void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node
 void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t node, uint32_t delta);
 /* No node waits for this open delta any longer. */
 void fc_catch_up_waive(struct fc_results *results, uint64_t at_us, uint32_t delta);
-void fc_catch_up_summarize(const struct fc_results *results, double *value);
+void fc_catch_up_summarize(const struct fc_results *results, struct fc_summary *summary);
 /* NULL if the node is not catching up. */
 static inline struct fc_result_catch_up *fc_catch_up_of(const struct fc_results *results,
                                                         uint32_t node)
@@ -186,6 +219,9 @@ void fc_results_clock_end(struct fc_results *results, uint64_t at_us);
 void fc_results_close(struct fc_results *results, uint32_t delta);
 /* Open deltas and the nodes that are up: what is missing. */
 uint32_t fc_results_missing(const struct fc_results *results, const struct fc_result_delta *delta);
+/* The first running node from `from` on that lacks this open delta; FC_RESULTS_NONE. */
+uint32_t fc_results_next_waiting(const struct fc_results *results,
+                                 const struct fc_result_delta *delta, uint32_t from);
 /* The kept delta whose time to the last node is nearest to the median; FC_RESULTS_NONE. */
 uint32_t fc_results_median(const struct fc_results *results);
 uint64_t fc_results_payloads_of(const struct fc_results *results, uint32_t from, uint32_t to);
@@ -193,6 +229,9 @@ uint64_t fc_results_payloads_of(const struct fc_results *results, uint32_t from,
 enum fc_err fc_results_events_close(struct fc_results *results);
 bool fc_results_room(struct fc_results *results, void *array, uint32_t *cap, uint32_t count,
                      size_t size);
+
+/* sim/results/faults.c: appends the rows of faults.csv from `*next` on. */
+void fc_results_fault_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out);
 
 /* sim/results/classes.c. The first two are for measured deltas only. */
 void fc_results_class_arrival(struct fc_results *results, uint32_t node, bool timed,

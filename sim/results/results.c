@@ -3,11 +3,6 @@
 
 #include "sim/results/priv.h"
 
-static bool bit(const uint64_t *map, uint32_t index)
-{
-    return map[index / 64] >> index % 64 & 1;
-}
-
 static void set_bit(uint64_t *map, uint32_t index, bool on)
 {
     uint64_t mask = (uint64_t)1 << index % 64;
@@ -74,8 +69,9 @@ static void land(struct fc_result_flight *flight)
 {
     free(flight->wanted);
     free(flight->have);
+    free(flight->pushed);
     free(flight->hops);
-    flight->wanted = flight->have = NULL;
+    flight->wanted = flight->have = flight->pushed = NULL;
     flight->hops = NULL;
 }
 
@@ -106,6 +102,9 @@ void fc_results_destroy(struct fc_results *results)
     free(results->intervals);
     free(results->changes);
     free(results->faults);
+    free(results->recoveries.list);
+    fc_periods_finish(&results->periods);
+    free(results->recount.events);
     free(results->catch_ups);
     free(results->links);
     fc_hash_map_finish(&results->pairs);
@@ -149,7 +148,7 @@ static void wait_no_more(struct fc_results *results, uint32_t node)
 {
     for (uint32_t i = results->open_count; i-- > 0;) { /* one that closes makes way for a later */
         struct fc_result_delta *delta = &results->deltas[results->open[i]];
-        if (bit(delta->flight.wanted, node) && !bit(delta->flight.have, node)) {
+        if (fc_results_lacks(delta, node)) {
             set_bit(delta->flight.wanted, node, false);
             delta->wanted--;
         }
@@ -166,16 +165,30 @@ void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bo
         return;
     it->up = up;
     it->catch_up = 0;
-    if (up)
+    if (up && !it->known && node >= results->config.seeded) {
+        it->joined_us = at_us;
+        fc_floor_on_join(results, at_us);
+    }
+    if (up) {
         fc_catch_up_begin(results, at_us, node, !it->known);
+        it->up_since_us = at_us;
+        it->start_number = ++results->start_count;
+    } else {
+        fc_recovery_excuse_node(results, at_us, node);
+    }
     it->known = true;
     take_part(results, it);
-    if (up)
-        it->up_since_us = at_us;
     results->up_count = up ? results->up_count + 1 : results->up_count - 1;
     set_bit(results->up_honest, node, up && !it->dishonest && !it->left);
     if (!up && results->config.no_catch_up)
         wait_no_more(results, node);
+}
+
+uint64_t fc_results_joined_us(const struct fc_results *results, uint32_t node)
+{
+    if (!results->nodes[node].known && node >= results->config.seeded)
+        return UINT64_MAX;
+    return results->nodes[node].joined_us;
 }
 
 void fc_results_dishonest(struct fc_results *results, uint32_t node)
@@ -187,6 +200,7 @@ void fc_results_dishonest(struct fc_results *results, uint32_t node)
 void fc_results_leave(struct fc_results *results, uint64_t at_us, uint32_t node)
 {
     fc_results_clock(results, at_us);
+    fc_recovery_excuse_node(results, at_us, node);
     results->nodes[node].left = true;
     set_bit(results->up_honest, node, false);
     results->nodes[node].catch_up = 0;
@@ -195,6 +209,7 @@ void fc_results_leave(struct fc_results *results, uint64_t at_us, uint32_t node)
         if (delta->node != node)
             continue;
         fc_catch_up_waive(results, at_us, results->open[i]);
+        fc_recovery_excuse_delta(results, at_us, delta);
         delta->wanted = delta->reached;
         fc_results_close(results, results->open[i]);
     }
@@ -221,7 +236,7 @@ void fc_results_message(struct fc_results *results, uint64_t at_us, uint32_t fro
     if (!interval)
         return;
     interval->bytes[traffic] += bytes;
-    results->bytes_all += bytes;
+    results->recoveries.unshared_bytes += (int64_t)bytes;
     if (traffic == FC_TRAFFIC_SYNC && fc_catch_up_of(results, to))
         fc_catch_up_of(results, to)->bytes += bytes;
     if (at_us < results->config.measure_us)
@@ -263,8 +278,11 @@ void fc_results_payload(struct fc_results *results, uint64_t at_us, uint32_t fro
     if (!interval || at == FC_RESULTS_NONE || results->deltas[at].version != version)
         return;
     struct fc_result_delta *delta = &results->deltas[at];
-    bool held = !delta->flight.have || bit(delta->flight.have, to);
+    bool held = !delta->flight.have || fc_bitmap_has(delta->flight.have, to);
     delta->payloads++;
+    delta->newcomer_payloads += at < results->nodes[to].backlog;
+    if (!held && delta->flight.pushed)
+        set_bit(delta->flight.pushed, to, true);
     interval->payloads++;
     if (delta->measured)
         count_pair(results, from, to);
@@ -283,8 +301,9 @@ static bool take_off(struct fc_results *results, struct fc_result_delta *delta)
     uint32_t nodes = results->config.nodes;
     flight->wanted = calloc(results->words, sizeof(uint64_t));
     flight->have = calloc(results->words, sizeof(uint64_t));
+    flight->pushed = calloc(results->words, sizeof(uint64_t));
     flight->hops = malloc(nodes * sizeof *flight->hops);
-    if (!flight->wanted || !flight->have || !flight->hops) {
+    if (!flight->wanted || !flight->have || !flight->pushed || !flight->hops) {
         land(flight);
         results->failed = true;
         return false;
@@ -316,6 +335,7 @@ static void begin_steady_state(struct fc_results *results)
     memset(results->to_each, 0, sizeof *results->to_each);
     for (uint32_t i = 0; i < results->class_count; i++)
         memset(&results->classes[i]->latency, 0, sizeof results->classes[i]->latency);
+    fc_periods_clear(&results->periods);
     results->fastest = results->slowest = FC_RESULTS_NONE;
     results->sample_count = results->closed_count = 0;
     results->sample_stride = 1;
@@ -338,23 +358,33 @@ void fc_results_feed(struct fc_results *results, uint32_t feed, uint32_t node)
     results->feed_host[feed] = node;
 }
 
-void fc_results_preload(struct fc_results *results, const struct fc_results_delta *given)
+static void set_sizes(struct fc_result_delta *delta, const struct fc_results_delta *given)
+{
+    delta->bytes = delta->packed_bytes = delta->fetched_bytes = given->bytes;
+    if (given->packed_bytes != 0)
+        delta->packed_bytes = given->packed_bytes;
+    if (given->fetched_bytes != 0)
+        delta->fetched_bytes = given->fetched_bytes;
+}
+
+uint32_t fc_results_preload(struct fc_results *results, const struct fc_results_delta *given)
 {
     if (!fc_results_room(results, &results->deltas, &results->delta_cap, results->delta_count,
                          sizeof *results->deltas))
-        return;
+        return FC_RESULTS_NONE;
     results->deltas[results->delta_count] = (struct fc_result_delta){.node = given->node,
                                                                      .feed = given->feed,
                                                                      .version = given->version,
-                                                                     .bytes = given->bytes,
                                                                      .preloaded = true,
                                                                      .older = FC_RESULTS_NONE};
-    results->feed_newest[given->feed] = results->delta_count++;
+    set_sizes(&results->deltas[results->delta_count], given);
+    results->feed_newest[given->feed] = results->delta_count;
     fc_results_feed(results, given->feed, given->node);
+    return results->delta_count++;
 }
 
-void fc_results_publish(struct fc_results *results, uint64_t at_us,
-                        const struct fc_results_delta *given)
+uint32_t fc_results_publish(struct fc_results *results, uint64_t at_us,
+                            const struct fc_results_delta *given)
 {
     struct fc_result_interval *interval = interval_of(results, at_us);
     if (!interval || given->feed >= results->config.feeds ||
@@ -362,13 +392,12 @@ void fc_results_publish(struct fc_results *results, uint64_t at_us,
                          sizeof *results->deltas) ||
         !fc_results_room(results, &results->open, &results->open_cap, results->open_count,
                          sizeof *results->open))
-        return;
+        return FC_RESULTS_NONE;
     uint32_t index = results->delta_count;
     struct fc_result_delta *delta = &results->deltas[index];
     *delta = (struct fc_result_delta){.node = given->node,
                                       .feed = given->feed,
                                       .version = given->version,
-                                      .bytes = given->bytes,
                                       .farthest_direct_us = given->farthest_direct_us,
                                       .at_us = at_us,
                                       .measured = at_us >= results->config.measure_us,
@@ -377,8 +406,11 @@ void fc_results_publish(struct fc_results *results, uint64_t at_us,
                                       .open_older = results->feed_open[given->feed],
                                       .open_newer = FC_RESULTS_NONE,
                                       .open_index = results->open_count};
+    set_sizes(delta, given);
     if (!take_off(results, delta))
-        return;
+        return FC_RESULTS_NONE;
+    if (delta->measured)
+        delta->period = fc_periods_current(results);
     fc_results_feed(results, given->feed, given->node);
     follow_startup(results, delta);
     if (delta->measured && !delta->startup && !results->steady)
@@ -391,6 +423,7 @@ void fc_results_publish(struct fc_results *results, uint64_t at_us,
     results->open[results->open_count++] = index;
     if (delta->wanted == 0)
         fc_results_close(results, index);
+    return index;
 }
 
 static uint16_t count_hop(struct fc_results *results, struct fc_result_flight *flight,
@@ -410,10 +443,12 @@ static void arrive(struct fc_results *results, struct fc_result_delta *delta, ui
     uint32_t index = (uint32_t)(delta - results->deltas);
     uint16_t hops = flight->hops ? count_hop(results, flight, node, from) : FC_HOPS_UNKNOWN;
     set_bit(flight->have, node, true);
-    if (!bit(flight->wanted, node))
+    if (!fc_bitmap_has(flight->wanted, node))
         return;
     delta->reached++;
     results->nodes[node].delivered += delta->measured;
+    uint64_t bytes = fc_floor_on_delivery(results, at_us, delta, node);
+    fc_recovery_on_delivery(results, at_us, delta, node, bytes);
     fc_catch_up_advance(results, at_us, node, index);
     if (index < results->nodes[node].backlog) {
         delta->newcomers++;
@@ -440,28 +475,10 @@ static void arrive(struct fc_results *results, struct fc_result_delta *delta, ui
     if (!timed)
         return;
     delta->timed++;
-    if (fc_results_is_steady(results, delta))
-        fc_histogram_add(results->to_each, after_us);
-}
-
-/* Bytes of healing: until the last of what is older arrived, what is newer aside. */
-static void note_healing(struct fc_results *results, const struct fc_result_delta *delta,
-                         uint64_t at_us)
-{
-    if (results->fault_active == 0)
+    if (!fc_results_is_steady(results, delta))
         return;
-    for (uint32_t i = 0; i < results->fault_count; i++) {
-        struct fc_result_fault *fault = &results->faults[i];
-        if (!fault->active)
-            continue;
-        if (delta->at_us >= fault->end_us) {
-            fault->bytes_newer += delta->bytes;
-            continue;
-        }
-        uint64_t sent = results->bytes_all - fault->bytes_before;
-        fault->last_us = at_us;
-        fault->bytes = sent > fault->bytes_newer ? sent - fault->bytes_newer : 0;
-    }
+    fc_histogram_add(results->to_each, after_us);
+    fc_periods_add(results, delta->period, node, after_us);
 }
 
 void fc_results_deliver(struct fc_results *results, uint64_t at_us, uint32_t node, uint32_t from,
@@ -475,7 +492,7 @@ void fc_results_deliver(struct fc_results *results, uint64_t at_us, uint32_t nod
         at = delta->open_older;
         if (delta->version > version)
             continue;
-        if (bit(delta->flight.have, node) ||
+        if (fc_bitmap_has(delta->flight.have, node) ||
             (results->config.no_catch_up && delta->version < version))
             break;
         uint32_t reached = delta->reached;
@@ -483,7 +500,6 @@ void fc_results_deliver(struct fc_results *results, uint64_t at_us, uint32_t nod
         if (delta->reached == reached)
             continue;
         interval->delivered++;
-        note_healing(results, delta, at_us);
         if (delta->reached == delta->wanted)
             fc_results_close(results, index);
     }

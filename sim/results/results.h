@@ -23,7 +23,7 @@
 enum {
     FC_RESULTS_NONE = 0xffffffff, /* no node */
     FC_RESULTS_NODES_MAX = 1000000,
-    FC_RESULTS_FAULTS_MAX = 1024,
+    FC_RESULTS_FAULTS_MAX = 100000,
     FC_RESULTS_INTERVALS_MAX = 20000,
     FC_RESULTS_LINKS_MAX = 1 << 22, /* pairs of nodes whose payloads are counted */
 };
@@ -42,12 +42,15 @@ struct fc_results_config {
     bool trees;              /* a feed's deltas build its broadcast tree, also during start-up */
     uint32_t seeded;         /* the first start of nodes below this number is not a catch-up */
     const char *events_path; /* raw trace, written as it comes; NULL: none */
+    bool recounts;           /* the raw trace is kept for sim/results/recount.h */
 };
 struct fc_results;
 /* FC_E_NOMEM, FC_E_ARG (no node, more than the maximum), FC_E_IO (events_path). */
 FC_MUST_USE enum fc_err fc_results_create(const struct fc_results_config *config,
                                           struct fc_results **results);
 void fc_results_destroy(struct fc_results *results); /* NULL is fine */
+/* The length of an interval of the time series, as config.interval_us resolves it. */
+uint64_t fc_results_interval_us(const struct fc_results *results);
 
 /* -- nodes ------------------------------------------------------------------------------------ */
 
@@ -73,6 +76,10 @@ void fc_results_site(struct fc_results *results, uint32_t node, const char *site
 /* All are down and honest at first. Dishonest ones are not wanted for any delivery. */
 void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bool up);
 void fc_results_dishonest(struct fc_results *results, uint32_t node);
+/* When the node first started: 0 if it was seeded, and UINT64_MAX if it has not started yet. */
+uint64_t fc_results_joined_us(const struct fc_results *results, uint32_t node);
+/* Sets the size of the members' records, which a node that joins from now on has to fetch. */
+void fc_results_registry(struct fc_results *results, uint64_t bytes);
 /* It is no member any more: from now on it is wanted for nothing, and what it published itself
  * counts as far as it has come. */
 void fc_results_leave(struct fc_results *results, uint64_t at_us, uint32_t node);
@@ -94,18 +101,22 @@ struct fc_results_delta {
     uint64_t version;            /* greater than any before of that feed */
     uint64_t bytes;              /* encoded signed delta + documents as they travel */
     uint64_t farthest_direct_us; /* one way, to the farthest honest node that is up; 0: unknown */
+    /* The least that it can take when it is pushed, and in a catch-up; see floor.h. 0: `bytes`. */
+    uint64_t packed_bytes, fetched_bytes;
 };
 /* The overlay has formed. Earlier deltas are left out of latencies, hops and redundancy, unless no
  * measured delta follows. */
 void fc_results_startup_ends(struct fc_results *results, uint64_t at_us);
 /* Wanted by every honest node that is up at any time, the publisher aside; what is down at the end
  * and did not get it is excused. With no_catch_up: by those that are up now, and stay so until they
- * have it. */
-void fc_results_publish(struct fc_results *results, uint64_t at_us,
-                        const struct fc_results_delta *delta);
+ * have it. Returns the delta's number, or FC_RESULTS_NONE if it could not be recorded. */
+uint32_t fc_results_publish(struct fc_results *results, uint64_t at_us,
+                            const struct fc_results_delta *delta);
 /* What a feed holds before the run, as one delta that is not measured. Seeded nodes have it, and
- * those that join later want it. Before any node starts. */
-void fc_results_preload(struct fc_results *results, const struct fc_results_delta *delta);
+ * those that join later want it. Before any node starts. Returns the same. */
+uint32_t fc_results_preload(struct fc_results *results, const struct fc_results_delta *delta);
+/* A later delta has replaced so many of this one's `fetched_bytes`. */
+void fc_results_supersede(struct fc_results *results, uint32_t delta, uint64_t bytes);
 /* The feed is published at this node: its copies count towards freshness from now on. */
 void fc_results_feed(struct fc_results *results, uint32_t feed, uint32_t node);
 /* The node holds this version of the feed now, and with it every older one unless there is
@@ -120,6 +131,10 @@ void fc_results_deliver(struct fc_results *results, uint64_t at_us, uint32_t nod
  * end of it. */
 uint32_t fc_results_fault(struct fc_results *results, uint64_t at_us, const char *what,
                           uint32_t nodes);
+/* Corrects the number of nodes. */
+void fc_results_fault_nodes(struct fc_results *results, uint32_t fault, uint32_t nodes);
+/* Another fault has undone it, as `heal` undoes a partition. That ends its period in periods.csv. */
+void fc_results_fault_lifted(struct fc_results *results, uint64_t at_us, uint32_t fault);
 /* It is over (healed, restarted): convergence is measured from here. */
 void fc_results_fault_end(struct fc_results *results, uint64_t at_us, uint32_t fault);
 /* The fault has signed a governors' decision; the decision has reached its last node at this time.

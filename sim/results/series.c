@@ -1,5 +1,5 @@
 /* The time series of a run, which is divided into intervals of equal length. At the end of each,
- * this records which nodes are behind, and from which injected faults the nodes have recovered.
+ * this records which nodes are behind.
  *
  * Each delta's `flight` has two bitmaps over the nodes: those that should get it (`wanted`), and
  * those that `have` it. A delta is "open" while some node still waits for it, and `results->open`
@@ -39,6 +39,20 @@ uint32_t fc_results_missing(const struct fc_results *results, const struct fc_re
         count += (uint32_t)__builtin_popcountll(delta->flight.wanted[i] & ~delta->flight.have[i] &
                                                 results->up_honest[i]);
     return count;
+}
+
+uint32_t fc_results_next_waiting(const struct fc_results *results,
+                                 const struct fc_result_delta *delta, uint32_t from)
+{
+    uint64_t mask = UINT64_MAX << (from % 64); /* leaves out the earlier nodes of the first word */
+    for (uint32_t word = from / 64; word < results->words; word++) {
+        const uint64_t waiting =
+            delta->flight.wanted[word] & ~delta->flight.have[word] & results->up_honest[word];
+        if ((waiting & mask) != 0)
+            return (64 * word) + (uint32_t)__builtin_ctzll(waiting & mask);
+        mask = UINT64_MAX;
+    }
+    return FC_RESULTS_NONE;
 }
 
 /* Logs a node's state (up, down or behind) in the current interval, if it has changed. */
@@ -95,25 +109,9 @@ static void sample_interval(struct fc_results *results, uint64_t at_us)
     }
 }
 
-/* Marks the faults from which the nodes have recovered. A fault is `active` during its recovery,
- * not while it lasts: fc_results_fault_end sets the flag, and `fault_active` counts such faults.
- * The recovery is over when no running, honest node lacks a delta that was published before the
- * fault ended. */
-static void mark_healed_faults(struct fc_results *results)
+uint64_t fc_results_interval_us(const struct fc_results *results)
 {
-    for (uint32_t f = 0; f < results->fault_count && results->fault_active > 0; f++) {
-        struct fc_result_fault *fault = &results->faults[f];
-        bool missing = false;
-        for (uint32_t i = 0; fault->active && !missing && i < results->open_count; i++) {
-            const struct fc_result_delta *delta = &results->deltas[results->open[i]];
-            missing = delta->at_us < fault->end_us && fc_results_missing(results, delta) > 0;
-        }
-        if (!fault->active || missing)
-            continue;
-        fault->active = false;
-        fault->converged = true;
-        results->fault_active--;
-    }
+    return results->config.interval_us;
 }
 
 /* Advances the clock, and samples each interval that has ended by then. */
@@ -129,7 +127,6 @@ void fc_results_clock(struct fc_results *results, uint64_t at_us)
                              results->interval_now, sizeof *results->intervals))
             return;
         sample_interval(results, (results->interval_now + 1) * results->config.interval_us);
-        mark_healed_faults(results);
         results->interval_count = ++results->interval_now;
     }
 }
@@ -143,7 +140,6 @@ void fc_results_clock_end(struct fc_results *results, uint64_t at_us)
         sample_interval(results, at_us);
         results->interval_count = results->interval_now + 1;
     }
-    mark_healed_faults(results);
 }
 
 bool fc_results_is_converged(const struct fc_results *results)
@@ -152,60 +148,4 @@ bool fc_results_is_converged(const struct fc_results *results)
         if (fc_results_missing(results, &results->deltas[results->open[i]]) > 0)
             return false;
     return true;
-}
-
-/* -- faults ----------------------------------------------------------------------------------- */
-
-/* Records the start of a fault that affects this many nodes. Returns its index for
- * fc_results_fault_end, or FC_RESULTS_NONE if it could not be recorded. */
-uint32_t fc_results_fault(struct fc_results *results, uint64_t at_us, const char *what,
-                          uint32_t nodes)
-{
-    fc_results_clock(results, at_us);
-    if (results->fault_count >= FC_RESULTS_FAULTS_MAX) {
-        results->overflows.faults++;
-        return FC_RESULTS_NONE;
-    }
-    if (!fc_results_room(results, &results->faults, &results->fault_cap, results->fault_count,
-                         sizeof *results->faults))
-        return FC_RESULTS_NONE;
-    struct fc_result_fault *fault = &results->faults[results->fault_count];
-    *fault = (struct fc_result_fault){.nodes = nodes, .at_us = at_us, .end_us = UINT64_MAX};
-    snprintf(fault->what, sizeof fault->what, "%s", what);
-    return results->fault_count++;
-}
-
-/* Records the end of a fault, and starts to measure the recovery. It notes the traffic so far and
- * the bytes that the nodes lack, with which the recovery's traffic is later compared. */
-void fc_results_fault_end(struct fc_results *results, uint64_t at_us, uint32_t index)
-{
-    fc_results_clock(results, at_us);
-    if (index >= results->fault_count || results->faults[index].end_us != UINT64_MAX)
-        return;
-    struct fc_result_fault *fault = &results->faults[index];
-    fault->end_us = fault->last_us = at_us;
-    fault->bytes_before = results->bytes_all;
-    for (uint32_t i = 0; i < results->open_count; i++) {
-        const struct fc_result_delta *delta = &results->deltas[results->open[i]];
-        if (delta->at_us < at_us)
-            fault->missing_bytes += delta->bytes * fc_results_missing(results, delta);
-    }
-    fault->active = true;
-    results->fault_active++;
-}
-
-void fc_results_decision(struct fc_results *results, uint32_t index)
-{
-    if (index < results->fault_count)
-        results->faults[index].decisions++;
-}
-
-void fc_results_decision_spread(struct fc_results *results, uint64_t at_us, uint32_t index)
-{
-    if (index >= results->fault_count)
-        return;
-    struct fc_result_fault *fault = &results->faults[index];
-    fault->decisions_spread++;
-    if (at_us > fault->decided_us)
-        fault->decided_us = at_us;
 }

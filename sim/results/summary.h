@@ -41,7 +41,7 @@
     X(BYTES_MEMBERSHIP, "bytes_membership_per_node", "B", "the same: membership")                  \
     X(BYTES_SYNC, "bytes_sync_per_node", "B", "the same: catch-up and anti-entropy")               \
     X(BYTES_OTHER, "bytes_other_per_node", "B", "the same: everything else")                       \
-    X(BYTES_FLOOR, "bytes_floor", "B", "(encoded delta + documents) x nodes that needed it")       \
+    X(BYTES_FLOOR, "bytes_floor", "B", "minimum possible: what each node had to receive")          \
     X(BYTES_RATIO, "bytes_ratio", "1", "bytes / bytes_floor")                                      \
     X(DEGREE_MEAN, "degree_mean", "1", "final overlay: links per node, mean")                      \
     X(DEGREE_MAX, "degree_max", "", "final overlay: links per node, maximum")                      \
@@ -51,9 +51,9 @@
     X(COMPONENTS, "components", "", "final overlay: connected components")                         \
     X(FAULTS, "faults", "", "faults that ended")                                                   \
     X(CONVERGE_MAX_US, "converge_max_us", "us",                                                    \
-      "time from the end of a fault until all earlier deltas are on every node: maximum")          \
-    X(HEAL_BYTES, "heal_bytes", "B", "bytes sent during that time, excluding newer deltas: sum")   \
-    X(HEAL_MISSING, "heal_missing", "B", "bytes missing when faults ended: sum")                   \
+      "time from the end of a fault until the nodes running then had caught up: maximum")          \
+    X(HEAL_BYTES, "heal_bytes", "B", "bytes sent during those times, excluding newer deltas")      \
+    X(HEAL_MISSING, "heal_missing", "B", "bytes missing when faults ended, each counted once")     \
     X(HEAL_RATIO, "heal_ratio", "1", "heal_bytes / heal_missing, if every fault converged")        \
     X(EVENTS, "events", "", "simulation events")                                                   \
     X(WALL_US, "wall_us", "us", "wall-clock time of the run")                                      \
@@ -89,7 +89,9 @@
     X(AGE_DOMESTIC_MAX_US, "age_domestic_max_us", "us",                                            \
       "time that a copy in its feed's own country was out of date: maximum")                       \
     X(DECISION_MAX_US, "decision_max_us", "us",                                                    \
-      "time from a governors' decision until every running honest node has it: maximum")
+      "time from a governors' decision until every running honest node has it: maximum")           \
+    X(EDGE_UTILIZATION_PEAK, "edge_utilization_peak", "1",                                         \
+      "load / speed of the busiest edge in its busiest interval")
 
 enum fc_measure {
 #define FC_MEASURE_ENUM(id, name, unit, text) FC_MEASURE_##id,

@@ -38,7 +38,7 @@ const char *fc_measure_why_undefined(const struct fc_summary *summary, enum fc_m
         {"@(rows*|store_*)", "no node with a store was running; light nodes have none"},
         {"cross_border*", "there was no traffic between sites that have a country"},
         {"edge_bytes", "the topology has no edges"},
-        {"edge_utilization_max", "the topology has no edges with a speed"},
+        {"edge_utilization_*", "the topology has no edges with a speed"},
         {"@(degree_*|path_mean|diameter|clustering|components)",
          "the final overlay had no links, or too many nodes to be measured"},
         {"startup_us", "the run ended during start-up"},

@@ -159,24 +159,6 @@ static void link_rows(const struct fc_results *results, uint32_t *next, struct f
     }
 }
 
-static void fault_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out)
-{
-    for (; *next < results->fault_count && out->len < CHUNK_BYTES; ++*next) {
-        const struct fc_result_fault *fault = &results->faults[*next];
-        bool ended = fault->end_us != UINT64_MAX;
-        fc_csv_uint(out, fault->at_us);
-        fc_csv_text(out, fault->what);
-        fc_csv_uint(out, fault->nodes);
-        fc_csv_uint_if(out, ended, fault->end_us);
-        fc_csv_uint_if(out, ended && fault->converged, fault->last_us - fault->end_us);
-        fc_csv_uint(out, fault->missing_bytes);
-        fc_csv_uint(out, fault->bytes);
-        fc_csv_uint_if(out, fault->decisions > 0 && fault->decisions_spread == fault->decisions,
-                       fault->decided_us - fault->at_us);
-        fc_csv_end(out);
-    }
-}
-
 static void catch_up_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out)
 {
     for (; *next < results->catch_up_count && out->len < CHUNK_BYTES; ++*next) {
@@ -251,7 +233,8 @@ static const struct table tables[] = {
     {"classes.csv", "class" FC_CLASS_MEASURE_TABLE(CLASS_COLUMN), fc_results_class_rows, true},
     {"links.csv", "a,b,latency_us,payloads_ab,payloads_ba", link_rows},
     {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes,decision_us",
-     fault_rows},
+     fc_results_fault_rows},
+    {"periods.csv", FC_PERIOD_COLUMNS, fc_periods_write_rows},
     {"catchups.csv", "time_us,node,what,missing,missing_bytes,catch_up_us,received_bytes",
      catch_up_rows, true},
     {"bootstrap.csv", FC_ECLIPSE_COLUMNS, fc_eclipse_write_row, true},

@@ -350,7 +350,7 @@ static void the_schema_page_is_true(void **state)
     static const char *const names[] = {"deltas.csv", "series.csv", "latency.csv",
                                         "nodes.csv",  "links.csv",  "faults.csv",
                                         "states.csv", "spread.csv", "classes.csv",
-                                        "freshness.csv"};
+                                        "freshness.csv", "periods.csv"};
     char *dir = tempdir_create(), heading[64], cell[80];
     char *page = text_of(FEDCAT_SOURCE_DIR "/docs/simulate", "results.md");
     struct fc_summary summary;

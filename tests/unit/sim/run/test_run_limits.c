@@ -27,8 +27,8 @@ static void each_warning_has_a_run_that_gives_it(void **state)
         {"retransmission-limit", "federation: {kind: light}\nlinks: {loss: 95 %}\n" ONCE},
         {"relay-rate-limit", "federation: {nodes: 2, feeds: 1}\nrun: {for: 8 s}\n"
                              "workload: [{rate: 2000/s, from: 5 s, count: 2200, content: 1}]"},
-        {"fault-row-limit", "federation: {kind: light, nodes: 2}\nrun: {for: 20 min}\n"
-                            "faults: [{what: heal, every: 1 s}]"},
+        {"fault-row-limit", "federation: {kind: light, nodes: 2}\nrun: {for: 28 h}\n"
+                            "faults: [{what: restart, every: 1 s, nodes: [1]}]"},
         {"random-fault-limit", "federation: {kind: light, nodes: 2}\nrun: {for: 2 s}\n"
                                "faults: [{what: random, rate: 1000/s}]"},
         {"publication-skipped", "faults: [{what: crash, at: 5 s}]\n" ONCE},
