@@ -90,3 +90,13 @@ uint64_t fc_world_wall_ms(const struct fc_world *world, const struct fc_world_no
 {
     return (uint64_t)((int64_t)fc_world_true_ms(world) + node->skew_ms + node->jump_ms);
 }
+
+bool fc_world_is_admitted(const struct fc_world *world, uint32_t node)
+{
+    return world->nodes[node]->up && world->nodes[node]->described;
+}
+
+uint64_t fc_world_registry_bytes(const struct fc_world *world)
+{
+    return world->registry_bytes;
+}

@@ -119,6 +119,10 @@ void fc_world_admit(struct fc_world *world, uint32_t node, uint32_t at);
 void fc_world_admit_for(struct fc_world *world, uint32_t node, uint32_t at, uint64_t valid_ms);
 /* Submits the certificate of an admitted node, as `at` has it, to each of its bootstrap peers. */
 void fc_world_introduce(struct fc_world *world, uint32_t node, uint32_t at);
+/* Whether the node is up, and knows that its operator has been admitted. */
+bool fc_world_is_admitted(const struct fc_world *world, uint32_t node);
+/* The size of the members' certificates and descriptors, which a node that joins has to fetch. */
+uint64_t fc_world_registry_bytes(const struct fc_world *world);
 uint32_t fc_world_count(const struct fc_world *world);
 const char *fc_world_name(const struct fc_world *world, uint32_t node);
 struct fc_replica *fc_world_replica(const struct fc_world *world, uint32_t node);
