@@ -302,7 +302,7 @@ static bool dishonest_fit(const struct fc_scenario *scenario, struct fc_scenario
                                "is %s, which needs the records and checks of full nodes; set kind: "
                                "full, or use withhold, stale, garbage or eclipse",
                                fc_dishonesty_name(group->kind));
-        if (group->kind == FC_DISHONEST_ECLIPSE && scenario->bootstrap.peers == 0)
+        if (group->kind == FC_DISHONEST_ECLIPSE && !fc_bootstrap_has_lists(&scenario->bootstrap))
             return fc_clash_in(check, "what",
                                "is eclipse, which attacks newcomers through their bootstrap lists; "
                                "set bootstrap.peers");
@@ -342,12 +342,14 @@ static bool bootstrap_fits(const struct fc_scenario_item *check)
     bool stated = by_honest || by_dishonest;
     const char *key = by_honest ? "bootstrap.honest" : "bootstrap.dishonest";
     uint32_t count = by_honest ? spec->honest : spec->dishonest;
-    if (spec->peers == 0 && scenario->expect.eclipsed_ppm_max != UINT32_MAX)
+    const char *lists_key = spec->class_name[0] ? "bootstrap.class" : "bootstrap.peers";
+    if (!fc_bootstrap_has_lists(spec) && scenario->expect.eclipsed_ppm_max != UINT32_MAX)
         return fc_clash(check->clash, "expect.eclipsed",
                         "needs bootstrap lists; set bootstrap.peers");
-    if (spec->peers == 0)
-        return !stated ||
-               fc_clash(check->clash, key, "needs bootstrap.peers, the length of the lists");
+    if (spec->peers == 0 && stated)
+        return fc_clash(check->clash, key, "needs bootstrap.peers, the length of the lists");
+    if (!fc_bootstrap_has_lists(spec))
+        return true;
     if (by_honest && by_dishonest)
         return fc_clash(check->clash, key,
                         "cannot be combined with bootstrap.dishonest; remove one of them");
@@ -357,10 +359,10 @@ static bool bootstrap_fits(const struct fc_scenario_item *check)
         return fc_clash(check->clash, key,
                         "asks for dishonest peers, but there are none; add `dishonest:`");
     if (!has_newcomers(scenario) && scenario->fault_count > 0) /* else it is a control run */
-        return fc_clash(check->clash, "bootstrap.peers",
+        return fc_clash(check->clash, lists_key,
                         "is for newcomers, but no node joins; add a join fault or set start: join");
     if (strcmp(scenario->federation.view, "static") == 0)
-        return fc_clash(check->clash, "bootstrap.peers",
+        return fc_clash(check->clash, lists_key,
                         "does not apply to view: static, where the topology decides who is linked");
     return true;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/scenario/modules.h"
+#include "store/util/limits.h"
 #include "store/util/text/nearest.h"
 
 enum { PPM = 1000000 };
@@ -191,6 +192,31 @@ static const char *class_name_at(const void *ctx, uint32_t index)
     return index < scenario->class_count ? scenario->classes[index].name : NULL;
 }
 
+/* Returns the index of the class, or `class_count` if the scenario declares none of that name. */
+static uint32_t index_of(const struct fc_scenario *scenario, const char *name)
+{
+    uint32_t index = 0;
+    while (index < scenario->class_count && strcmp(scenario->classes[index].name, name) != 0)
+        index++;
+    return index;
+}
+
+bool fc_scenario_class_has_joiners(const struct fc_scenario *scenario, const char *name)
+{
+    for (uint32_t i = 0; i < scenario->fault_count; i++)
+        if (scenario->faults[i].kind == FC_FAULT_JOIN &&
+            strcmp(scenario->faults[i].pick.class_name, name) == 0)
+            return true;
+    return false;
+}
+
+bool fc_scenario_class_is_for_joiners(const struct fc_scenario *scenario, const char *name)
+{
+    const uint32_t index = index_of(scenario, name);
+    return index < scenario->class_count && scenario->classes[index].pick.kind == FC_PICK_COUNT &&
+           scenario->classes[index].pick.count == 0;
+}
+
 /* Checks an item's reference to the class `name`, which must have at least `needed` nodes. `sizes`
  * is NULL while the number of nodes is unknown. */
 static bool check_reference(const struct fc_scenario_item *item, const char *name,
@@ -201,12 +227,10 @@ static bool check_reference(const struct fc_scenario_item *item, const char *nam
      * `class`. */
     bool is_hubs_key = strcmp(item->list, "classes") == 0;
     const char *key = is_hubs_key ? "hubs" : "class";
-    uint32_t index = 0;
+    const uint32_t index = index_of(scenario, name);
     if (name[0] == 0)
         return true;
 
-    while (index < scenario->class_count && strcmp(scenario->classes[index].name, name) != 0)
-        index++;
     if (index == scenario->class_count && strcmp(name, FC_CLASS_OTHER) != 0) {
         const char *suggestion = fc_nearest(name, class_name_at, scenario);
         if (suggestion)
@@ -257,8 +281,13 @@ static bool check_references(struct fc_scenario_item item, const uint32_t *sizes
         fits = check_reference(&item, hubs_of(scenario, &scenario->classes[item.index]), sizes, 1);
 
     item.list = "workload";
-    for (item.index = 0; fits && item.index < scenario->workload_count; item.index++)
-        fits = check_reference(&item, scenario->workload[item.index].class_name, sizes, 1);
+    for (item.index = 0; fits && item.index < scenario->workload_count; item.index++) {
+        const char *name = scenario->workload[item.index].class_name;
+        if (fc_scenario_class_is_for_joiners(scenario, name))
+            fits = check_reference(&item, name, sizes, 0);
+        else
+            fits = check_reference(&item, name, sizes, 1);
+    }
 
     item.list = "faults";
     for (item.index = 0; fits && item.index < scenario->fault_count; item.index++) {
@@ -274,6 +303,37 @@ static bool check_references(struct fc_scenario_item item, const uint32_t *sizes
     for (item.index = 0; fits && item.index < scenario->dishonest_count; item.index++)
         fits = check_selection(&item, &scenario->dishonest[item.index].pick, sizes);
     return fits;
+}
+
+/* Checks the class of the bootstrap peers. `sizes` is NULL while the number of nodes is unknown. */
+static bool check_bootstrap_class(const struct fc_scenario *scenario, const uint32_t *sizes,
+                                  struct fc_scenario_clash *clash)
+{
+    static const char key[] = "bootstrap.class";
+    const struct fc_bootstrap_spec *spec = &scenario->bootstrap;
+    const char *name = spec->class_name;
+    const uint32_t index = index_of(scenario, name);
+    if (name[0] == 0)
+        return true;
+    if (index == scenario->class_count)
+        return fc_clash(clash, key, "is '%s', which is not in classes; add it there", name);
+    if (scenario->classes[index].dials_only)
+        return fc_clash(clash, key, "is '%s', which has dials_only: yes; name another", name);
+    if (!sizes)
+        return true;
+
+    if (sizes[index] == 0)
+        return fc_clash(clash, key, "is '%s', which has no nodes at the start; give it a count",
+                        name);
+    if (spec->peers > sizes[index])
+        return fc_clash(clash, "bootstrap.peers", "exceeds the %u nodes of class %s", sizes[index],
+                        name);
+    if (spec->peers == 0 && sizes[index] > FC_PEERS_ACTIVE_MAX)
+        return fc_clash(clash, key,
+                        "is '%s', which has %u nodes, but a list holds at most %d; set "
+                        "bootstrap.peers",
+                        name, sizes[index], FC_PEERS_ACTIVE_MAX);
+    return true;
 }
 
 bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
@@ -294,5 +354,9 @@ bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scena
                         "federation.nodes, lower a count or share, or "
                         "omit it from one class, which then takes the remaining nodes",
                         nodes);
-    return check_references(item, nodes != 0 ? sizes : NULL);
+    const uint32_t *known_sizes = NULL;
+    if (nodes != 0)
+        known_sizes = sizes;
+    return check_references(item, known_sizes) &&
+           check_bootstrap_class(scenario, known_sizes, clash);
 }

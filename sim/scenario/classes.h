@@ -21,4 +21,10 @@ bool fc_scenario_class_sizes(const struct fc_scenario *scenario, uint32_t *sizes
 /* Checks the classes and every reference to one. Returns false and fills `clash` on an error. */
 bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash);
 
+/* Whether a `join` fault names the class. */
+bool fc_scenario_class_has_joiners(const struct fc_scenario *scenario, const char *name);
+
+/* Whether the class has `count: 0`. A workload that names such a class publishes at its joiners. */
+bool fc_scenario_class_is_for_joiners(const struct fc_scenario *scenario, const char *name);
+
 #endif

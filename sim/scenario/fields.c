@@ -475,7 +475,8 @@ static const struct fc_field workload_fields[] = {
      SHARE(WORKLOAD, delete_ppm),
      .max = ALL_PPM,
      .help = "Share of operations that delete an entry"},
-    {.name = "class", LABEL(WORKLOAD, class_name), .help = "Publish only at nodes of this class"},
+    {.name = "class", LABEL(WORKLOAD, class_name), 
+     .help = "Publish only at nodes of this class; if it has `count: 0`, at those that join it"},
 };
 
 #define FAULT fc_fault_spec
@@ -727,14 +728,17 @@ static const struct fc_field dishonest_fields[] = {
 #define BOOTSTRAP fc_bootstrap_spec
 #define AS_DRAWN  .word = "drawn", .word_value = UINT32_MAX, .preset = UINT32_MAX
 static const struct fc_field bootstrap_fields[] = {
+    {.name = "class",
+     LABEL(BOOTSTRAP, class_name),
+     .help = "The class of the bootstrap peers; its nodes stay on the lists when they are down"},
     {.name = "peers",
      COUNT(BOOTSTRAP, peers),
      .min = 1,
      .max = FC_PEERS_ACTIVE_MAX,
      .word = "none",
      .word_value = 0,
-     .help = "Peers in each newcomer's list, drawn from the reachable nodes; 'none': no lists, "
-             "newcomers join through one honest node"},
+     .help = "Peers in each newcomer's list, drawn from `class` or else from the reachable "
+             "nodes; 'none': the whole class, or else one honest node"},
     {.name = "honest",
      COUNT(BOOTSTRAP, honest),
      .max = FC_PEERS_ACTIVE_MAX,
@@ -793,7 +797,7 @@ static const struct fc_field expect_fields[] = {
      RATIO(EXPECT, bytes_ratio_ppm_max),
      .max = 1000 * ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At most: all bytes on all links / (deltas and documents x nodes)"},
+     .help = "At most: all bytes on all links / the minimum possible"},
     {.name = "last_ratio",
      RATIO(EXPECT, last_ratio_ppm_max),
      .max = 1000 * ALL_PPM,

@@ -207,10 +207,19 @@ struct fc_dishonest_spec {
 
 /* The bootstrap lists of newcomers. At most one of `honest` and `dishonest` is given. */
 struct fc_bootstrap_spec {
-    uint32_t peers;             /* in each list; 0: no lists, newcomers get one honest peer */
+    /* The class whose nodes are on the lists, whether they are up or not. Empty: the lists are
+     * drawn from all reachable nodes. */
+    char class_name[FC_SCENARIO_LABEL_MAX];
+    uint32_t peers;             /* in each list; 0: the whole class, or else there are no lists */
     uint32_t honest, dishonest; /* exactly this many of them; UINT32_MAX: as drawn */
     uint64_t eclipsed_after_us; /* a newcomer without an honest head by then is eclipsed */
 };
+
+/* Without lists, each newcomer gets one honest peer. */
+static inline bool fc_bootstrap_has_lists(const struct fc_bootstrap_spec *spec)
+{
+    return spec->peers != 0 || spec->class_name[0] != 0;
+}
 
 /* What the run must show; each is checked at the end and a miss is said and ends with status 1.
  * FC_SCENARIO_ANY, in 32 bits UINT32_MAX: not asked for. */
