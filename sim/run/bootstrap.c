@@ -1,5 +1,7 @@
 /* Bootstrap lists: each is drawn without replacement from the initial nodes that are up and can be
- * dialled, so the number of dishonest peers in it has a hypergeometric distribution. */
+ * dialled, so the number of dishonest peers in it has a hypergeometric distribution. If the
+ * scenario names a class of bootstrap peers, the lists are drawn from its nodes instead. Those stay
+ * on the lists when they are down, as they would in a published bootstrap file. */
 #include "sim/run/bootstrap.h"
 
 #include <stdlib.h>
@@ -17,7 +19,30 @@ static bool is_needed(const struct fc_run *run)
     for (uint32_t i = 0; run->fleet.light && i < run->scenario->fault_count; i++)
         if (run->scenario->faults[i].kind == FC_FAULT_JOIN)
             return true;
-    return run->scenario->bootstrap.peers != 0;
+    return fc_bootstrap_has_lists(&run->scenario->bootstrap);
+}
+
+static bool has_named_peers(const struct fc_run *run)
+{
+    return run->scenario->bootstrap.class_name[0] != 0;
+}
+
+static bool is_named_peer(const struct fc_run *run, uint32_t node)
+{
+    return has_named_peers(run) && node < run->fleet.nodes &&
+           fc_classes_match(&run->classes, node, run->scenario->bootstrap.class_name);
+}
+
+static struct fc_peer_pool *pool_of(const struct fc_run *run, uint32_t node)
+{
+    return &run->bootstrap->pools[run->honest[node] ? HONEST : DISHONEST];
+}
+
+static void add_to_pool(struct fc_run *run, uint32_t node)
+{
+    struct fc_peer_pool *pool = pool_of(run, node);
+    run->bootstrap->pool_index[node] = pool->count;
+    pool->nodes[pool->count++] = node;
 }
 
 static enum fc_err allow_light_joining(struct fc_run *run)
@@ -62,9 +87,12 @@ enum fc_err fc_bootstrap_begin(struct fc_run *run)
     memset(state->pool_index, 0xff, run->fleet.nodes * sizeof(uint32_t));
     memset(state->newcomer_of, 0xff, run->total * sizeof(uint32_t));
 
-    for (uint32_t i = 0; i < run->fleet.nodes; i++)
+    for (uint32_t i = 0; i < run->fleet.nodes; i++) {
         if (!run->honest[i] && run->liars[i].kind == FC_DISHONEST_ECLIPSE)
             state->colluders[state->colluder_count++] = i;
+        if (is_named_peer(run, i))
+            add_to_pool(run, i);
+    }
 
     const struct fc_federation_spec *federation = &run->scenario->federation;
     state->links =
@@ -110,7 +138,7 @@ static void swap_in_pool(struct fc_bootstrap_run *state, struct fc_peer_pool *po
 }
 
 /* Handles a node's start or stop. Records when a newcomer first goes down, and keeps only running
- * nodes in the pools. */
+ * nodes in the pools, unless the peers are named. */
 void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
 {
     struct fc_bootstrap_run *state = run->bootstrap;
@@ -121,12 +149,11 @@ void fc_bootstrap_life(struct fc_run *run, uint32_t node, bool up)
         state->newcomers[index].down_us = fc_run_now_us(run);
 
     /* Only initial nodes that accept connections can be on a list. */
-    if (node >= run->fleet.nodes || fc_fleet_dials_only(&run->fleet, node))
+    if (has_named_peers(run) || node >= run->fleet.nodes || fc_fleet_dials_only(&run->fleet, node))
         return;
-    struct fc_peer_pool *pool = &state->pools[run->honest[node] ? HONEST : DISHONEST];
+    struct fc_peer_pool *pool = pool_of(run, node);
     if (up && state->pool_index[node] == FC_NUMBERS_NONE) {
-        state->pool_index[node] = pool->count;
-        pool->nodes[pool->count++] = node;
+        add_to_pool(run, node);
     } else if (!up && state->pool_index[node] != FC_NUMBERS_NONE) {
         swap_in_pool(state, pool, state->pool_index[node], --pool->count);
         state->pool_index[node] = FC_NUMBERS_NONE;
@@ -178,7 +205,7 @@ static bool draw_list(struct fc_run *run, uint32_t count, struct fc_eclipse_row 
      * that it does not. If it fixes neither, the mix is left to chance. */
     uint32_t dishonest = spec->honest != UINT32_MAX ? count - spec->honest : spec->dishonest;
     /* Without bootstrap lists in the scenario, a newcomer gets one honest peer. */
-    if (spec->peers == 0)
+    if (!fc_bootstrap_has_lists(spec))
         dishonest = 0;
     if (dishonest == UINT32_MAX) {
         draw_peers(run, (uint32_t[]){pools[DISHONEST].count, pools[HONEST].count}, count, row);
@@ -192,17 +219,35 @@ static bool draw_list(struct fc_run *run, uint32_t count, struct fc_eclipse_row 
     return row->peer_count == count && row->dishonest_peers == dishonest;
 }
 
+/* The newcomers are the nodes that are added during the run. If the initial nodes join one by one
+ * with bootstrap lists, so are they, except the founder (node 0) and the named peers. */
+static bool is_newcomer(const struct fc_run *run, uint32_t node)
+{
+    if (node >= run->fleet.nodes)
+        return true;
+    return run->scenario->federation.start == FC_START_JOIN &&
+           fc_bootstrap_has_lists(&run->scenario->bootstrap) && node != 0 &&
+           !is_named_peer(run, node);
+}
+
+static uint32_t list_length(const struct fc_run *run)
+{
+    const struct fc_peer_pool *pools = run->bootstrap->pools;
+    if (run->scenario->bootstrap.peers != 0)
+        return run->scenario->bootstrap.peers;
+    if (has_named_peers(run))
+        return pools[DISHONEST].count + pools[HONEST].count;
+    return 1;
+}
+
 void fc_bootstrap_assign(struct fc_run *run, uint32_t node)
 {
     struct fc_bootstrap_run *state = run->bootstrap;
-    uint32_t peers = run->scenario->bootstrap.peers, count = peers ? peers : 1;
-    /* The newcomers are the nodes that are added during the run, and, if the initial nodes join one
-     * by one with bootstrap lists, all of those but the founder (node 0). */
-    bool joins = node >= run->fleet.nodes ||
-                 (node != 0 && peers != 0 && run->scenario->federation.start == FC_START_JOIN);
-    if (!state || !joins || !run->honest[node] || state->newcomer_of[node] != FC_NUMBERS_NONE)
+    if (!state || !is_newcomer(run, node) || !run->honest[node] ||
+        state->newcomer_of[node] != FC_NUMBERS_NONE)
         return;
 
+    const uint32_t count = list_length(run);
     struct fc_eclipse_row *row = &state->rows[state->count];
     *row = (struct fc_eclipse_row){.node = node, .peers = calloc(count, sizeof *row->peers)};
     if (!row->peers)

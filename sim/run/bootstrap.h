@@ -14,7 +14,8 @@
 #include "sim/results/eclipse.h"
 #include "sim/run/priv.h"
 
-/* Candidates for bootstrap lists: initial nodes that are up and can be dialled, in no order. */
+/* Candidates for bootstrap lists, in no order: the named peers, or else the initial nodes that are
+ * up and can be dialled. */
 struct fc_peer_pool {
     uint32_t *nodes;
     uint32_t count;

@@ -35,6 +35,7 @@ struct shape {
     bool silence;  /* some links go silent, mostly for longer than a ping timeout */
     bool lists_prices; /* some deltas are large, and compress */
     bool machines; /* clocks jump, and disks are rolled back */
+    bool joiners;  /* slow nodes join and publish, while others crash: recoveries overlap */
 };
 
 static struct shape draw_shape(struct fc_rng *rng)
@@ -67,11 +68,17 @@ static void write_federation(struct fc_rng *rng, const struct shape *shape, stru
         feeds *= 2;
     fc_buf_format(out,
                   "federation: {nodes: %" PRIu64 ", feeds: %" PRIu64 ", start: %s, active: %" PRIu64
-                  ", batch: %s}\n",
-                  shape->nodes, feeds, shape->seeded ? "seeded" : "join", active, shape->batch);
+                  ", batch: %s%s}\n",
+                  shape->nodes, feeds, shape->seeded ? "seeded" : "join", active, shape->batch,
+                  shape->joiners && shape->seeded ? ", entries: 60" : "");
+    if (shape->hubs != 0 || shape->joiners)
+        fc_buf_format(out, "classes:\n");
+    if (shape->joiners)
+        fc_buf_format(out, "  - {name: joiner, count: 0, down: 500 kbit/s, dials_only: %s}\n",
+                      shape->hubs != 0 ? "yes" : "no");
     if (shape->hubs == 0)
         return;
-    fc_buf_format(out, "classes:\n  - {name: hub, nodes: [0");
+    fc_buf_format(out, "  - {name: hub, nodes: [0");
     for (uint64_t i = 1; i < shape->hubs; i++)
         fc_buf_format(out, ", %" PRIu64, i);
     fc_buf_format(out, "]}\n");
@@ -97,6 +104,8 @@ static void write_workload(struct fc_rng *rng, const struct shape *shape, struct
     if (shape->lists_prices)
         fc_buf_format(out, "  - {rate: 20/min, burst: 2, zipf: 2, content: 1 KB..5 KB, ops: 40, "
                            "shared: 90 %%, updates: 30 %%, deletes: 15 %%, from: 3 s, for: 20 s}\n");
+    if (shape->joiners)
+        fc_buf_format(out, "  - {rate: 1/s, class: joiner, updates: 50 %%, from: 12 s, for: 11 s}\n");
 }
 
 /* Some hubs are down for a time, and all but one may die for good. */
@@ -157,6 +166,15 @@ static void write_machine_faults(struct fc_rng *rng, const struct shape *shape, 
         write_rollback(rng, shape, out);
 }
 
+/* The joiners take seconds to catch up, so each join and restart falls into an earlier recovery. */
+static void write_joins(struct fc_rng *rng, struct fc_buf *out)
+{
+    uint64_t at = between(rng, 8, 11);
+    for (uint64_t left = between(rng, 2, 4); left > 0; left--)
+        fc_buf_format(out, "  - {at: %" PRIu64 " s, what: join, count: 1, class: joiner}\n", at++);
+    fc_buf_format(out, "  - {at: %" PRIu64 " s, what: crash, count: 1, for: 3 s}\n", at - 4);
+}
+
 static void write_faults(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
 {
     fc_buf_format(out, "faults:\n  - {at: 4 s, what: random, rate: %" PRIu64 "/min, for: 20 s}\n",
@@ -189,6 +207,8 @@ static void write_faults(struct fc_rng *rng, const struct shape *shape, struct f
     }
     if (shape->machines)
         write_machine_faults(rng, shape, out);
+    if (shape->joiners)
+        write_joins(rng, out);
 }
 
 static const char *pick_behaviour(struct fc_rng *rng)
@@ -243,6 +263,7 @@ static void write_scenario(struct fc_rng *rng, uint64_t seed, struct fc_buf *out
     shape.batch = batches[seed % 4];
     shape.machines = seed % 5 == 0;
     shape.lists_prices = seed % 7 < 2;
+    shape.joiners = seed % 11 < 3;
     fc_buf_format(out, "about: Random federation %" PRIu64 "\nseed: %" PRIu64 "\n", seed, seed);
     write_federation(rng, &shape, out);
     write_network(rng, out);

@@ -3,6 +3,7 @@
 
 #include "sim/run/classes.h"
 #include "sim/run/priv.h"
+#include "sim/scenario/classes.h"
 
 /* The extra class is "other", for the nodes that no declared class takes. */
 _Static_assert(FC_SCENARIO_CLASSES_MAX + 1 == FC_SUMMARY_CLASSES_MAX, "a summary has every class");
@@ -16,16 +17,6 @@ void fc_run_record_class(struct fc_run *run, uint32_t node)
         .down_bps = drawn.down_bps,
         .verify_us = drawn.verify_us};
     fc_results_member(run->results, node, &member);
-}
-
-/* Whether the scenario adds nodes to this class during the run. */
-static bool has_joiners(const struct fc_scenario *scenario, const char *name)
-{
-    for (uint32_t i = 0; i < scenario->fault_count; i++)
-        if (scenario->faults[i].kind == FC_FAULT_JOIN &&
-            strcmp(scenario->faults[i].pick.class_name, name) == 0)
-            return true;
-    return false;
 }
 
 /* Warns about classes without nodes, and about classes whose broadcast protocol (`spread`) or view
@@ -43,7 +34,7 @@ static void warn_about_classes(struct fc_run *run)
                         "class %s gets none of the %u nodes; raise its share or federation.nodes, "
                         "or give it a count",
                         class->spec.name, run->classes.nodes);
-            if (!has_joiners(run->scenario, class->spec.name))
+            if (!fc_scenario_class_has_joiners(run->scenario, class->spec.name))
                 continue;
         }
         if (!first)

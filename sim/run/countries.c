@@ -113,8 +113,9 @@ void fc_countries_warn_of_hubs(struct fc_run *run)
 {
     struct country_list without = {0};
     uint32_t hubs[FC_VIEW_NAMED_MAX], unserved = 0, too_many_hubs = 0;
-    for (uint32_t node = 0; node < run->fleet.nodes; node++) {
-        if (fc_classes_spec(&run->classes, node)->hubs_by != FC_HUBS_BY_COUNTRY)
+    for (uint32_t node = 0; node < fc_fleet_count(&run->fleet); node++) {
+        const struct fc_class_spec *class = fc_classes_spec(&run->classes, node);
+        if (!class || class->hubs_by != FC_HUBS_BY_COUNTRY)
             continue;
         const uint32_t count = fc_fleet_named_hubs(&run->fleet, node, hubs);
         if (count == 0) {

@@ -75,6 +75,9 @@ void fc_decisions_on_handed_in(void *ctx, uint32_t node, enum fc_record_type typ
         free(is_held);
         return;
     }
+    /* Nodes that join later get the record when they catch up, and are not waited for. */
+    for (uint32_t other = 0; other < run->total; other++)
+        is_held[other] = fc_results_joined_us(run->results, other) == UINT64_MAX;
     decisions->open[decisions->count++] =
         (struct fc_decision){.record = *hash,
                              .fault = decisions->fault,

@@ -96,7 +96,7 @@ bool fc_eclipse_find_captured(struct fc_run *run)
 static bool is_honest_feed(struct fc_run *run, uint32_t feed)
 {
     uint32_t host = fc_fleet_host(&run->fleet, feed);
-    return feed < run->fleet.feeds && run->honest[host] && !fc_eclipse_is_cut_off(run, host);
+    return fc_work_has_feed(run, feed) && run->honest[host] && !fc_eclipse_is_cut_off(run, host);
 }
 
 /* Records the current version of each honest feed, which the newcomer has to reach. Its own feeds
@@ -105,15 +105,17 @@ static bool is_honest_feed(struct fc_run *run, uint32_t feed)
 static void list_wanted_heads(struct fc_run *run, uint32_t node, struct fc_newcomer *newcomer)
 {
     bool seeded = run->scenario->federation.start == FC_START_SEEDED;
-    newcomer->wanted = calloc(run->fleet.feeds, sizeof *newcomer->wanted);
+    newcomer->wanted = calloc(run->total, sizeof *newcomer->wanted);
     if (!newcomer->wanted)
         abort();
-    for (uint32_t feed = 0; feed < run->fleet.feeds; feed++) {
+    for (uint32_t feed = 0; feed < run->total; feed++) {
         fc_version version = run->feeds[feed].acknowledged;
         if (fc_fleet_host(&run->fleet, feed) == node || run->left[feed] ||
             !is_honest_feed(run, feed))
             continue;
-        newcomer->wanted[feed] = version == 0 && seeded ? fc_version_make(1, 1) : version;
+        if (version == 0 && seeded && feed < run->fleet.feeds)
+            version = fc_version_make(1, 1);
+        newcomer->wanted[feed] = version;
         if (newcomer->wanted[feed] != 0)
             newcomer->wanted_count++;
     }
@@ -223,7 +225,7 @@ void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary)
     const struct fc_bootstrap_run *state = run->bootstrap;
     uint32_t counts[REASONS] = {0};
     uint64_t last_us = 0;
-    if (!state || run->scenario->bootstrap.peers == 0)
+    if (!state || !fc_bootstrap_has_lists(&run->scenario->bootstrap))
         return;
     for (uint32_t i = 0; i < state->count; i++) {
         uint64_t due_us = 0;

@@ -69,6 +69,15 @@ void fc_event_life(struct fc_run *run, uint32_t node, bool up)
     fc_results_event(run->events, &event);
 }
 
+void fc_event_leave(struct fc_run *run, uint32_t node)
+{
+    if (!run->events)
+        return;
+    struct fc_results_event event = event_of(run, "leave");
+    event.node = node;
+    fc_results_event(run->events, &event);
+}
+
 void fc_event_fault(struct fc_run *run, const char *kind, const struct fc_active_fault *fault)
 {
     if (!run->events)

@@ -154,7 +154,7 @@ static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fl
     struct fc_light_config light = {.seed = config->scenario->seed,
                                     .nodes = fleet->nodes + config->newcomers,
                                     .later = config->newcomers,
-                                    .feeds = fleet->feeds,
+                                    .feeds = fc_fleet_first_joiner_feed(fleet) + config->newcomers,
                                     .links = network_of(config),
                                     .edges = (const uint32_t(*)[2])fleet->static_links,
                                     .edge_count = fleet->static_link_count,
@@ -524,7 +524,7 @@ uint32_t fc_fleet_neighbours(const struct fc_fleet *fleet, uint32_t node, uint32
 
 /* As a push carries it: the signed head with its operations, and the frames of its contents. */
 static uint64_t bytes_of(const struct fc_fleet *fleet, uint32_t node,
-                         const struct fc_publication *publication)
+                         struct fc_publication *publication)
 {
     struct fc_replica *replica = fc_world_replica(fleet->world, node);
     struct fc_hash owner = fc_world_participant(fleet->world, publication->feed);
@@ -533,6 +533,7 @@ static uint64_t bytes_of(const struct fc_fleet *fleet, uint32_t node,
     uint64_t bytes = 0;
     if (fc_replica_head(replica, &owner, &record, &ops, &has_ops) == FC_OK)
         bytes = record.len + ops.len;
+    publication->head_bytes = record.len;
     for (uint32_t i = 0; i < publication->count; i++) {
         struct fc_content content;
         struct fc_hash key_hash = fc_key_hash(fc_span_str(publication->ops[i].key));

@@ -59,6 +59,7 @@ struct fc_publication {
     uint64_t packed_bytes;  /* the same without what the documents have in common */
     fc_version version;     /* out */
     uint64_t bytes;         /* out: encoded signed delta + documents, as they travel */
+    uint64_t head_bytes;    /* out: the signed head alone; 0 for light nodes */
 };
 
 /* All nodes made and down, members where the scenario seeds them. FC_E_ARG with a line. */
@@ -99,10 +100,22 @@ void fc_fleet_start(struct fc_fleet *fleet, uint32_t node);
 void fc_fleet_crash(struct fc_fleet *fleet, uint32_t node);
 bool fc_fleet_is_up(const struct fc_fleet *fleet, uint32_t node);
 bool fc_fleet_is_awake(const struct fc_fleet *fleet, uint32_t node); /* up, and not frozen */
+/* The feeds of joiners are numbered from here, in the order in which they join. A full node has the
+ * number of its feed; light nodes follow the initial ones without a gap. */
+static inline uint32_t fc_fleet_first_joiner_feed(const struct fc_fleet *fleet)
+{
+    return fleet->feeds > fleet->nodes ? fleet->feeds : fleet->nodes;
+}
+static inline uint32_t fc_fleet_joiner_feed(const struct fc_fleet *fleet, uint32_t node)
+{
+    return fleet->world ? node : fc_fleet_first_joiner_feed(fleet) + (node - fleet->nodes);
+}
 /* Which node publishes a feed. */
 static inline uint32_t fc_fleet_host(const struct fc_fleet *fleet, uint32_t feed)
 {
-    return feed % fleet->nodes;
+    if (feed < fc_fleet_first_joiner_feed(fleet))
+        return feed % fleet->nodes;
+    return fleet->world ? feed : fleet->nodes + (feed - fc_fleet_first_joiner_feed(fleet));
 }
 /* At the feed's host. FC_E_CLOSED when it is down; else what signing and storing say. */
 FC_MUST_USE enum fc_err fc_fleet_publish(struct fc_fleet *fleet,

@@ -298,8 +298,34 @@ static uint32_t nth_member(const struct fc_run *run, uint32_t group, uint32_t ra
     }
 }
 
-/* Puts a joining node at the site of a random initial node of its group, or of any group if its own
- * has none. */
+/* Whether the scenario says where the group's nodes go. */
+static bool has_stated_place(const struct fc_scenario *scenario, uint32_t group)
+{
+    const struct fc_place_spec *place = &scenario->placement.place;
+    return group != FC_CLASS_NONE || place->rule != FC_PLACE_SITE ||
+           place->where.kind != FC_PICK_ALL;
+}
+
+/* The site that the group's placement gives a joiner, as if all nodes that may join were placed at
+ * the start. Returns false when out of memory. */
+static bool find_joiner_site(struct fc_run *run, uint32_t node, struct fc_rng *rng, uint32_t *site)
+{
+    struct fc_placement placement;
+    const uint32_t group = group_of(run, node);
+    uint32_t earlier = 0;
+    for (uint32_t i = run->scenario->federation.nodes; i < node; i++)
+        if (fc_classes_of(&run->classes, i) != FC_CLASS_NONE && group_of(run, i) == group)
+            earlier++;
+
+    const bool is_found = init_group_placement(run, group, &placement) == FC_OK;
+    if (is_found)
+        *site = fc_placement_site(&placement, earlier, fc_run_newcomers(run->scenario), rng);
+    fc_placement_finish(&placement);
+    return is_found;
+}
+
+/* A joiner goes to the site of a random initial node of its group. If the group has none, it
+ * follows the group's placement, or without one goes to the site of any initial node. */
 void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
 {
     uint32_t group = group_of(run, node), nodes = run->scenario->federation.nodes, group_size = 0;
@@ -309,13 +335,21 @@ void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
         if (group_of(run, i) == group)
             group_size++;
 
-    uint32_t companion; /* whose site the newcomer shares */
+    uint32_t site;
     if (group_size > 0)
-        companion = nth_member(run, group, (uint32_t)fc_rng_below(&rng, group_size));
-    else
-        companion = (uint32_t)fc_rng_below(&rng, nodes);
-    fc_underlay_place(run->underlay, node, run->site_of[companion]);
+        site = run->site_of[nth_member(run, group, (uint32_t)fc_rng_below(&rng, group_size))];
+    else if (!has_stated_place(run->scenario, group) || !find_joiner_site(run, node, &rng, &site))
+        site = run->site_of[fc_rng_below(&rng, nodes)];
+    fc_underlay_place(run->underlay, node, site);
     warn_about_site_latency(run, 1);
+
+    /* Only a site without initial nodes can lie outside their part of the topology for good. */
+    const bool is_stranded =
+        run->first_at[site] == FC_TOPOLOGY_NONE && !fc_underlay_connected(run->underlay, 0, node);
+    fc_warn(&run->warnings, "joiner-without-route", is_stranded,
+            "a node joined at '%s', which had no route to node 0; unless an outage is the cause, "
+            "set placement.largest_part=yes",
+            run->topology.sites[site].name);
 }
 
 /* Names a node after its site: "Paris" for the first one there, and otherwise with its number, as

@@ -7,6 +7,7 @@
 #include "sim/network/traffic.h"
 #include "sim/run/churn.h"
 #include "sim/run/decisions.h"
+#include "sim/run/delta_sizes.h"
 #include "sim/run/fleet.h"
 #include "sim/run/signing.h"
 #include "sim/run/withhold.h"
@@ -32,6 +33,8 @@ struct fc_feed_work { /* what a feed has published */
     uint32_t *live;   /* serials of its entries */
     uint32_t count, cap, next;
     fc_version acknowledged; /* the last version that was acknowledged to its owner */
+    struct fc_feed_sizes sizes;
+    bool has_joined; /* it is the feed of a joiner, and a workload publishes it */
 };
 struct fc_publishers { /* the feeds that a workload may publish */
     uint32_t *feeds;   /* NULL: all */
@@ -144,7 +147,7 @@ static inline void fc_run_alarm(struct fc_run *run, uint64_t at_us, enum fc_acti
 FC_MUST_USE enum fc_err fc_run_count_nodes(struct fc_run *run);
 /* Gives each initial node a site and creates the underlay. Errors as above. */
 FC_MUST_USE enum fc_err fc_run_place_nodes(struct fc_run *run);
-/* Puts a node that is about to join at the site of a random initial node placed like its class. */
+/* Gives a site to a node that is about to join, and has its class. */
 void fc_run_place_newcomer(struct fc_run *run, uint32_t node);
 /* A unique name for an initial node: "Paris" for the first at its site, then "Paris#17". */
 enum { FC_RUN_NAME_SIZE = FC_TOPOLOGY_NAME_MAX + 16 };
@@ -158,7 +161,7 @@ void fc_run_unplace(struct fc_run *run);
 uint64_t fc_countries_required(const struct fc_scenario *scenario);
 /* Warns if nodes are placed in each country, but some countries of the map have no site. */
 void fc_countries_warn_of_missing(struct fc_run *run);
-/* Warns if `hubs_by: country` gives an initial node no hub, or more than a node can name. */
+/* Warns if `hubs_by: country` has given a node no hub, or more than a node can name. */
 void fc_countries_warn_of_hubs(struct fc_run *run);
 
 /* sim/run/faults/fault_underlay.c */
@@ -191,6 +194,7 @@ void fc_event_message(struct fc_run *run, const char *kind, uint32_t node, uint3
 void fc_event_accepted(struct fc_run *run, uint32_t node, uint32_t from, uint32_t feed,
                        fc_version version);
 void fc_event_life(struct fc_run *run, uint32_t node, bool up);
+void fc_event_leave(struct fc_run *run, uint32_t node);
 void fc_event_fault(struct fc_run *run, const char *kind, const struct fc_active_fault *fault);
 
 /* sim/run/driver/conclude.c: fills the summary, and writes it where that was asked for. FC_E_NOMEM,
@@ -227,6 +231,13 @@ void fc_run_record_class(struct fc_run *run, uint32_t node);
 enum fc_err fc_work_begin(struct fc_run *run);
 void fc_work_alarm(struct fc_run *run, uint32_t workload);
 void fc_work_finish(struct fc_run *run);
+/* Adds the feed of a node that is about to join to the workloads that name its class. */
+void fc_work_add_joiner(struct fc_run *run, uint32_t node);
+/* Whether workloads can publish this feed: it is an initial one, or such a joiner's. */
+static inline bool fc_work_has_feed(const struct fc_run *run, uint32_t feed)
+{
+    return feed < run->fleet.feeds || (feed < run->total && run->feeds[feed].has_joined);
+}
 
 /* What each kind of fault does as it begins, whenever it asked to go on, and as it ends. */
 enum fc_phase { FC_PHASE_BEGIN, FC_PHASE_NEXT, FC_PHASE_END };
@@ -254,6 +265,8 @@ void fc_churn_alarm(struct fc_run *run, uint32_t churner);
 enum fc_err fc_fault_begin_all(struct fc_run *run);
 void fc_fault_alarm(struct fc_run *run, enum fc_action action, uint32_t number);
 void fc_fault_end_all(struct fc_run *run); /* the network is whole, all are up */
+/* Tells the results that another fault has undone all faults of this kind. */
+void fc_fault_note_lifted(struct fc_run *run, enum fc_fault_kind kind);
 void fc_fault_finish(struct fc_run *run);
 
 /* sim/run/lie.c */
@@ -310,6 +323,9 @@ void fc_promise_finish(struct fc_run *run);
 void fc_run_limit(void *ctx, const char *code, uint64_t value);
 void fc_run_network_limits(struct fc_run *run);
 void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary);
+
+/* sim/run/driver/unused_keys.c: at the end, warns of each key that had no effect on the run */
+void fc_run_warn_of_unused_keys(struct fc_run *run);
 
 /* sim/run/modules.c */
 /* Loads the modules that the run's nodes use. FC_E_NOMEM; FC_E_ARG, with the run's error set. */

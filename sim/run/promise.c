@@ -73,7 +73,7 @@ void fc_promise_signed(struct fc_run *run, uint32_t owner, fc_version version,
     if (first == FC_NUMBERS_NONE)
         fc_numbers_put(&run->first_head, place.b, (uint32_t)run->head_count);
     run->head_count++;
-    uint32_t host = owner < run->fleet.feeds ? fc_fleet_host(&run->fleet, owner) : owner;
+    uint32_t host = fc_fleet_host(&run->fleet, owner);
     if (first != FC_NUMBERS_NONE && run->honest && run->honest[host])
         report_fork(run, owner, version);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/run/priv.h"
+#include "sim/scenario/classes.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
@@ -16,7 +17,7 @@ static enum fc_err find_publishers(struct fc_run *run, uint32_t index)
     found->count = run->fleet.feeds;
     if (!run->classes.declared)
         return FC_OK;
-    found->feeds = malloc(run->fleet.feeds * sizeof *found->feeds);
+    found->feeds = malloc(run->total * sizeof *found->feeds);
     if (!found->feeds)
         return FC_E_NOMEM;
     found->count = 0;
@@ -26,7 +27,7 @@ static enum fc_err find_publishers(struct fc_run *run, uint32_t index)
             fc_classes_match(&run->classes, host, work->class_name))
             found->feeds[found->count++] = feed;
     }
-    if (found->count > 0)
+    if (found->count > 0 || fc_scenario_class_is_for_joiners(run->scenario, work->class_name))
         return FC_OK;
     return fc_error_set(
         run->error, FC_E_ARG,
@@ -50,17 +51,10 @@ static enum fc_err adopt_entries(struct fc_run *run, uint32_t feed)
 {
     struct fc_feed_work *work = &run->feeds[feed];
     const uint32_t entries = run->fleet.entries[feed];
-    const struct fc_results_delta delta = {
-        .node = fc_fleet_host(&run->fleet, feed),
-        .feed = feed,
-        .version = fc_world_last_signed(run->fleet.world, feed),
-        .bytes = (uint64_t)entries * run->scenario->federation.entry_bytes};
     for (; work->next < entries; work->next++)
         if (!remember(work, work->next))
             return FC_E_NOMEM;
-    if (entries > 0)
-        fc_results_preload(run->results, &delta);
-    return FC_OK;
+    return entries > 0 ? fc_delta_sizes_preload(run, feed, entries) : FC_OK;
 }
 
 static void record_feeds(struct fc_run *run, const struct fc_publishers *publishers)
@@ -74,7 +68,7 @@ static void record_feeds(struct fc_run *run, const struct fc_publishers *publish
 enum fc_err fc_work_begin(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
-    run->feeds = calloc(run->fleet.feeds, sizeof *run->feeds);
+    run->feeds = calloc(run->total, sizeof *run->feeds);
     run->published_by = calloc(scenario->workload_count + 1u, sizeof *run->published_by);
     run->publishers = calloc(scenario->workload_count + 1u, sizeof *run->publishers);
     if (!run->feeds || !run->published_by || !run->publishers)
@@ -93,10 +87,26 @@ enum fc_err fc_work_begin(struct fc_run *run)
     return FC_OK;
 }
 
+void fc_work_add_joiner(struct fc_run *run, uint32_t node)
+{
+    const uint32_t feed = fc_fleet_joiner_feed(&run->fleet, node);
+    for (uint32_t i = 0; i < run->scenario->workload_count; i++) {
+        const char *name = run->scenario->workload[i].class_name;
+        if (!fc_scenario_class_is_for_joiners(run->scenario, name) ||
+            !fc_classes_match(&run->classes, node, name))
+            continue;
+        run->publishers[i].feeds[run->publishers[i].count++] = feed;
+        run->feeds[feed].has_joined = true;
+        fc_results_feed(run->results, feed, node);
+    }
+}
+
 void fc_work_finish(struct fc_run *run)
 {
-    for (uint32_t i = 0; run->feeds && i < run->fleet.feeds; i++)
+    for (uint32_t i = 0; run->feeds && i < run->total; i++) {
         free(run->feeds[i].live);
+        free(run->feeds[i].sizes.entries);
+    }
     free(run->feeds);
     for (uint32_t i = 0; run->publishers && i < run->scenario->workload_count; i++)
         free(run->publishers[i].feeds);
@@ -114,10 +124,10 @@ static bool weigh(struct fc_run *run, uint32_t zipf_milli)
     if (run->popularity && run->popularity_milli == zipf_milli)
         return true;
     if (!run->popularity)
-        run->popularity = calloc(run->fleet.feeds, sizeof *run->popularity);
+        run->popularity = calloc(run->total, sizeof *run->popularity);
     if (!run->popularity)
         return false;
-    for (uint32_t i = 0; i < run->fleet.feeds; i++) {
+    for (uint32_t i = 0; i < run->total; i++) {
         sum += pow(i + 1.0, -(double)zipf_milli / 1000);
         run->popularity[i] = sum;
     }
@@ -137,14 +147,24 @@ static uint32_t draw_rank(struct fc_run *run, const struct fc_workload_spec *wor
     return (uint32_t)fc_lower_bound(i, feeds - 1, run->popularity[i] <= at);
 }
 
+/* A joiner cannot sign before its certificate has reached it. */
+static bool can_publish(const struct fc_run *run, uint32_t feed)
+{
+    uint32_t node = fc_fleet_host(&run->fleet, feed);
+    if (run->fleet.world && run->feeds[feed].has_joined &&
+        !fc_world_is_admitted(run->fleet.world, node))
+        return false;
+    return fc_fleet_is_awake(&run->fleet, node);
+}
+
 /* A feed whose node can publish now; FC_NUMBERS_NONE: none was found. */
 static uint32_t choose_feed(struct fc_run *run, const struct fc_workload_spec *work)
 {
     const struct fc_publishers *publishers = &run->publishers[work - run->scenario->workload];
-    for (int i = 0; i < HOST_TRIES; i++) {
+    for (int i = 0; i < HOST_TRIES && publishers->count > 0; i++) {
         uint32_t rank = draw_rank(run, work, publishers->count);
         uint32_t feed = publishers->feeds ? publishers->feeds[rank] : rank;
-        if (fc_fleet_is_awake(&run->fleet, fc_fleet_host(&run->fleet, feed)))
+        if (can_publish(run, feed))
             return feed;
     }
     return FC_NUMBERS_NONE;
@@ -155,6 +175,7 @@ static uint32_t choose_feed(struct fc_run *run, const struct fc_workload_spec *w
 struct batch {
     struct fc_world_op *ops;
     char (*keys)[KEY_BYTES];
+    struct fc_entry_change *changes;
     uint8_t *contents;
     uint32_t count;
     uint32_t touched; /* the feed's last so many live entries have an operation already */
@@ -216,10 +237,12 @@ static void add_op(struct fc_run *run, const struct fc_workload_spec *work, uint
     fc_world_entry_key(feed_index, serial, key);
     uint8_t *content = batch->contents ? batch->contents + batch->content_bytes : NULL;
     *op = (struct fc_world_op){.key = key};
+    batch->changes[batch->count] = (struct fc_entry_change){.serial = serial};
     if (!deletes) {
         const uint64_t common = len * work->shared_ppm / 1000000;
         fill_content(run, content, len);
         fill_common_part(feed_index, content, common);
+        batch->changes[batch->count].bytes = (uint32_t)(len - common);
         batch->common_bytes += common;
         if (common > batch->longest_common)
             batch->longest_common = common;
@@ -237,9 +260,10 @@ static bool make_batch(struct fc_run *run, const struct fc_workload_spec *work, 
                                                                      : work->content_bytes;
     batch->ops = calloc(work->ops, sizeof *batch->ops);
     batch->keys = calloc(work->ops, sizeof *batch->keys);
+    batch->changes = calloc(work->ops, sizeof *batch->changes);
     if (run->fleet.world)
         batch->contents = malloc(work->ops * len_max + 8);
-    if (!batch->ops || !batch->keys || (run->fleet.world && !batch->contents))
+    if (!batch->ops || !batch->keys || !batch->changes || (run->fleet.world && !batch->contents))
         return false;
     for (uint32_t i = 0; i < work->ops; i++)
         add_op(run, work, feed, batch);
@@ -251,7 +275,7 @@ static bool make_batch(struct fc_run *run, const struct fc_workload_spec *work, 
 static uint64_t farthest_us(const struct fc_run *run, uint32_t from)
 {
     uint64_t far_us = 0;
-    for (uint32_t i = 0; i < run->fleet.nodes; i++) {
+    for (uint32_t i = 0, count = fc_fleet_count(&run->fleet); i < count; i++) {
         if (i == from || !run->honest[i] || run->left[i] || !fc_fleet_is_up(&run->fleet, i))
             continue;
         uint32_t us = fc_underlay_scan_latency_us(run->underlay, from, i);
@@ -274,6 +298,13 @@ static void publish(struct fc_run *run, const struct fc_workload_spec *work)
 {
     struct batch batch = {0};
     uint32_t feed = choose_feed(run, work);
+    if (feed == FC_NUMBERS_NONE && fc_scenario_class_is_for_joiners(run->scenario, work->class_name)) {
+        fc_warn(&run->warnings, "publication-skipped", 1,
+                "a delta was not published, because no node of class %s had joined yet, or those "
+                "drawn were down; begin the workload after the first join",
+                work->class_name);
+        return;
+    }
     if (feed == FC_NUMBERS_NONE) {
         bool starting = fc_run_now_us(run) < run->last_start_us; /* expected then, unless counted */
         fc_warn(&run->warnings, "publication-skipped", !starting || work->count != 0,
@@ -300,7 +331,7 @@ static void publish(struct fc_run *run, const struct fc_workload_spec *work)
             run->published++;
             run->feeds[feed].acknowledged = publication.version;
             if (run->honest[node] && !run->left[node])
-                fc_results_publish(run->results, fc_run_now_us(run), &delta);
+                fc_delta_sizes_publish(run, &publication, batch.changes, &delta);
             fc_lie_published(run, node, feed);
         } else if (run->signing.records && (err == FC_E_AGAIN || err == FC_E_FUTURE)) {
             fc_warn(&run->warnings, "publication-gated", 1,
@@ -312,6 +343,7 @@ static void publish(struct fc_run *run, const struct fc_workload_spec *work)
     }
     free(batch.ops);
     free(batch.keys);
+    free(batch.changes);
     free(batch.contents);
 }
 

@@ -10,6 +10,7 @@
 #ifndef FC_SIM_UNDERLAY_INTERNAL_H
 #define FC_SIM_UNDERLAY_INTERNAL_H
 
+#include "sim/underlay/loads.h"
 #include "sim/underlay/underlay.h"
 #include "store/util/hash_map.h"
 
@@ -58,6 +59,7 @@ struct fc_underlay {
     uint64_t bytes, cross_border_bytes; /* all traffic, and the part that crossed a border */
     uint64_t unlocated_bytes;           /* from or to a site without a country */
     uint64_t period_us;                 /* the time that the counts cover */
+    struct fc_edge_loads loads;
 };
 
 /* Finds or adds the cache entry of two different, connected sites of a graph. It is valid until the

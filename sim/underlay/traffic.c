@@ -17,7 +17,8 @@ enum { CHUNK_BYTES = 1 << 16 };
 
 /* -- counting --------------------------------------------------------------------------------- */
 
-void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to, uint64_t bytes)
+void fc_underlay_count(struct fc_underlay *underlay, uint64_t now_us, uint32_t from, uint32_t to,
+                       uint64_t bytes)
 {
     const struct fc_volume message = {bytes, 1};
     uint32_t origin = underlay->region_of[from], destination = underlay->region_of[to];
@@ -25,6 +26,7 @@ void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to,
     if (!fc_underlay_connected(underlay, from, to))
         return;
 
+    fc_edge_loads_advance(underlay, now_us);
     underlay->bytes += bytes;
     if (origin == FC_TOPOLOGY_NONE || destination == FC_TOPOLOGY_NONE)
         underlay->unlocated_bytes += bytes;
@@ -57,35 +59,56 @@ static double utilization_of(const struct fc_underlay *underlay, uint64_t edge)
            (double)bps;
 }
 
-static void summarize_edges(const struct fc_underlay *underlay, struct fc_summary *summary)
+/* The same in the edge's busiest interval. The first and last intervals may be only partly
+ * measured, which can leave their load below the mean; the peak never is. */
+static double peak_utilization_of(const struct fc_underlay *underlay, uint64_t edge)
+{
+    const double mean = utilization_of(underlay, edge);
+    if (isnan(mean) || !underlay->loads.peaks)
+        return mean;
+    return fmax(mean, fc_edge_loads_utilization(underlay, edge, underlay->loads.peaks[edge].bytes));
+}
+
+static void warn_of_overload(const struct fc_underlay *underlay, uint64_t worst, uint64_t count,
+                             struct fc_warnings *warnings)
 {
     const struct fc_topology *topology = underlay->config.topology;
+    const struct fc_edge_peak *peak = &underlay->loads.peaks[worst];
+    fc_warn(warnings, "edge-overloaded", count,
+            "the edge between %s and %s was overloaded for %g s in all, and at %g s was offered "
+            "%.2f times the traffic that it can carry; messages queue only at the slowest edge of "
+            "their route, so latencies may be too low: see edge_loads.csv",
+            topology->sites[topology->edges[worst].a].name,
+            topology->sites[topology->edges[worst].b].name, (double)peak->overloaded_us / 1e6,
+            (double)peak->at_us / 1e6, peak_utilization_of(underlay, worst));
+}
+
+static void summarize_edges(const struct fc_underlay *underlay, struct fc_summary *summary)
+{
     double *busiest = &summary->value[FC_MEASURE_EDGE_UTILIZATION_MAX];
+    double *highest_peak = &summary->value[FC_MEASURE_EDGE_UTILIZATION_PEAK];
     uint64_t bytes = 0, overloaded = 0, worst = 0;
-    for (uint64_t i = 0; i < topology->edge_count; i++) {
-        double utilization = utilization_of(underlay, i);
+    for (uint64_t i = 0; i < underlay->config.topology->edge_count; i++) {
+        const double peak = peak_utilization_of(underlay, i);
         bytes += underlay->edges[2 * i].bytes + underlay->edges[2 * i + 1].bytes;
-        if (utilization > 1)
+        if (peak > 1)
             overloaded++;
-        if (!isnan(utilization) && (isnan(*busiest) || utilization > *busiest)) {
-            *busiest = utilization;
+        if (peak > 1 && !(*highest_peak >= peak))
             worst = i;
-        }
+        /* fmax ignores NAN, which stands for an unknown speed. */
+        *busiest = fmax(*busiest, utilization_of(underlay, i));
+        *highest_peak = fmax(*highest_peak, peak);
     }
     summary->value[FC_MEASURE_EDGE_BYTES] = (double)bytes;
-    if (overloaded > 0)
-        fc_warn(&summary->warnings, "edge-overloaded", overloaded,
-                "the edge between %s and %s was offered %.2f times the traffic that it can carry; "
-                "messages queue only at the slowest edge of their route, so latencies may be too "
-                "low: see edges.csv",
-                topology->sites[topology->edges[worst].a].name,
-                topology->sites[topology->edges[worst].b].name, *busiest);
+    if (overloaded > 0 && underlay->loads.peaks)
+        warn_of_overload(underlay, worst, overloaded, &summary->warnings);
 }
 
 void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
                            struct fc_summary *summary)
 {
     fc_underlay_flush(underlay);
+    fc_edge_loads_conclude(underlay, &summary->warnings);
     underlay->period_us = period_us;
     if (!underlay->config.topology->whole)
         summarize_edges(underlay, summary);
@@ -111,6 +134,31 @@ static void put_volumes(struct fc_buf *out, struct fc_volume forward, struct fc_
     fc_csv_uint(out, backward.messages);
 }
 
+static void put_coordinates(struct fc_buf *out, const struct fc_site *site)
+{
+    if (site->placed) {
+        fc_csv_micro(out, site->latitude_udeg);
+        fc_csv_micro(out, site->longitude_udeg);
+    } else {
+        fc_csv_text(out, "");
+        fc_csv_text(out, "");
+    }
+}
+
+static void put_peak(const struct fc_underlay *underlay, uint64_t edge, struct fc_buf *out)
+{
+    struct fc_edge_peak peak = {0};
+    double peak_bps = NAN;
+    if (underlay->loads.peaks) {
+        peak = underlay->loads.peaks[edge];
+        peak_bps = fc_edge_loads_bps(&underlay->loads, peak.bytes);
+    }
+    fc_csv_real(out, peak_bps, 0);
+    fc_csv_real(out, peak_utilization_of(underlay, edge), 9);
+    fc_csv_uint_if(out, peak.bytes > 0, peak.at_us);
+    fc_csv_uint_if(out, !isnan(utilization_of(underlay, edge)), peak.overloaded_us);
+}
+
 static void put_edge_row(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out)
 {
     const struct fc_topology *topology = underlay->config.topology;
@@ -126,6 +174,9 @@ static void put_edge_row(const struct fc_underlay *underlay, uint64_t index, str
         fc_csv_text(out, "");
     put_volumes(out, underlay->edges[2 * index], underlay->edges[2 * index + 1]);
     fc_csv_real(out, utilization_of(underlay, index), 9);
+    put_peak(underlay, index, out);
+    put_coordinates(out, &topology->sites[edge->a]);
+    put_coordinates(out, &topology->sites[edge->b]);
     fc_csv_end(out);
 }
 
@@ -202,15 +253,17 @@ enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *di
 {
     const struct fc_topology *topology = underlay->config.topology;
     uint64_t regions = underlay->cross_border_bytes > 0 ? topology->region_count : 0;
-    const struct table edges = {"edges.csv",
-                                "a,b,country_a,country_b,latency_us,bandwidth_bps,bytes_ab,"
-                                "bytes_ba,messages_ab,messages_ba,utilization\n",
-                                topology->edge_count, put_edge_row};
+    const struct table edges = {"edges.csv", FC_EDGE_COLUMNS "\n", topology->edge_count,
+                                put_edge_row};
+    const struct table loads = {"edge_loads.csv", FC_EDGE_LOAD_COLUMNS "\n",
+                                underlay->loads.row_count, fc_edge_loads_put_row};
     const struct table borders = {"borders.csv",
                                   "a,b,bytes_ab,bytes_ba,messages_ab,messages_ba,"
                                   "end_to_end_bytes_ab,end_to_end_bytes_ba\n",
                                   regions * regions, put_border_row};
     enum fc_err err = write_table(underlay, &edges, dir);
+    if (err == FC_OK)
+        err = write_table(underlay, &loads, dir);
     if (err != FC_OK)
         return err;
     return write_table(underlay, &borders, dir);

@@ -72,6 +72,7 @@ void fc_underlay_destroy(struct fc_underlay *underlay)
     free(underlay->direct);
     free(underlay->edges);
     free(underlay->borders);
+    fc_edge_loads_finish(&underlay->loads);
     free(underlay);
 }
 

@@ -3,13 +3,19 @@
  * edge and border. docs/simulate/topologies.md describes the model.
  *
  * Routes are cached per pair of sites, together with the traffic sent over them. That traffic is
- * added to the edges of the route only before routes change and at the end, so a message costs one
- * hash lookup. Running out of memory after creation ends the program. */
+ * added to the edges of the route only before routes change and at the end of each interval, so a
+ * message costs one hash lookup. Running out of memory after creation ends the program. */
 #ifndef FC_SIM_UNDERLAY_H
 #define FC_SIM_UNDERLAY_H
 
 #include "sim/results/summary.h"
 #include "sim/topology/route.h"
+
+#define FC_EDGE_COLUMNS                                                                            \
+    "a,b,country_a,country_b,latency_us,bandwidth_bps,bytes_ab,bytes_ba,messages_ab,messages_ba,"  \
+    "utilization,peak_bps,peak_utilization,peak_us,overloaded_us,latitude_a,longitude_a,"          \
+    "latitude_b,longitude_b"
+#define FC_EDGE_LOAD_COLUMNS "time_us,a,b,bytes_ab,bytes_ba,load_bps,utilization"
 
 struct fc_underlay_config {
     const struct fc_topology *topology; /* borrowed */
@@ -85,15 +91,21 @@ bool fc_underlay_find_transit(struct fc_underlay *underlay, const bool *flagged,
 
 /* -- traffic ---------------------------------------------------------------------------------- */
 
+/* Records the load of the edges in intervals of this length from now on. May fail with
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_underlay_record_loads(struct fc_underlay *underlay,
+                                                 uint64_t interval_us);
+
 /* Counts a message on the current route. A message without a route is not counted. */
-void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to, uint64_t bytes);
+void fc_underlay_count(struct fc_underlay *underlay, uint64_t now_us, uint32_t from, uint32_t to,
+                       uint64_t bytes);
 
 /* Completes the counts, which cover `period_us`, and adds measures and warnings to a summary. */
 void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
                            struct fc_summary *summary);
 
-/* Writes edges.csv and borders.csv, if they have rows. Call fc_underlay_summarize first. May fail
- * with FC_E_IO (see errno), FC_E_FULL or FC_E_NOMEM. */
+/* Writes edges.csv, edge_loads.csv and borders.csv, if they have rows. Call fc_underlay_summarize
+ * first. May fail with FC_E_IO (see errno), FC_E_FULL or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir);
 
 #endif

@@ -9,6 +9,8 @@
 #include <string.h>
 
 #include "sim/results/build.h"
+#include "sim/results/identities.h"
+#include "sim/results/recount.h"
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "sim/scenario/text.h"
@@ -183,7 +185,7 @@ static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summ
     const struct fc_scenario *scenario = run->scenario;
     const bool joins = scenario->federation.start == FC_START_JOIN;
     /* Also warn if the scenario has bootstrap lists that no newcomer will use. */
-    bool should_warn = scenario->bootstrap.peers != 0 && !joins;
+    bool should_warn = fc_bootstrap_has_lists(&scenario->bootstrap) && !joins;
     if (scenario->fault_count > 0)
         return;
     for (uint32_t i = 0; i < summary->expect_count; i++) {
@@ -198,6 +200,46 @@ static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summ
     fc_warn(&run->warnings, "no-faults", should_warn,
             "the run has no faults, so the measures of convergence, recovery and newcomers are "
             "empty, and expectations about them are not checked");
+}
+
+/* Whether every version that a node accepts comes with its documents. A module may give its packets
+ * any size, a dishonest node may sign a version without them, and governors may take them down. */
+static bool are_all_documents_sent(const struct fc_run *run)
+{
+    if (run->modules.count > 0 || run->scenario->dishonest_count > 0)
+        return false;
+    for (uint32_t i = 0; i < run->fault_count; i++) {
+        const enum fc_fault_kind kind = run->faults[i]->spec.kind;
+        if (kind != FC_FAULT_JOIN && fc_fault_has(kind, FC_FAULT_OF_FULL))
+            return false;
+    }
+    return true;
+}
+
+/* Checks the figures against each other, and with `run.probe` against the raw events. A
+ * contradiction is a bug in the simulator. Any run warns of it, and a probing run fails. */
+static enum fc_err verify_figures(struct fc_run *run, const struct fc_summary *summary)
+{
+    struct fc_error contradiction = {0};
+    bool agree = fc_identities_hold(run->results, summary, &contradiction);
+    if (agree && are_all_documents_sent(run))
+        agree = fc_identities_floor_holds(run->results, summary, &contradiction);
+    if (agree && run->scenario->probe && run->fleet.world) {
+        const enum fc_err err = fc_recount_compare(run->results, summary, &contradiction);
+        if (err == FC_E_NOMEM)
+            return err;
+        agree = err == FC_OK;
+    }
+    if (agree)
+        return FC_OK;
+
+    fc_warn(&run->warnings, "figures-disagree", 1,
+            "the figures contradict each other: %s; this is a bug in the simulator, so please "
+            "report it with the scenario",
+            contradiction.text);
+    if (run->scenario->probe)
+        fc_promise_broken(run, "the figures contradict each other: %s", contradiction.text);
+    return FC_OK;
 }
 
 enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *start,
@@ -220,9 +262,6 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     fc_text_fit(run->scenario->about, summary->about, sizeof summary->about);
     snprintf(summary->version, sizeof summary->version, "%s", FEDCAT_VERSION);
     snprintf(summary->commit, sizeof summary->commit, "%s", fc_build_commit());
-    /* Copy the first invariant that was violated, if any, with the nodes' names as the user knows
-     * them. */
-    fc_names_copy(run, run->failure, summary->failure, sizeof summary->failure);
     if (run->config.command && strlen(run->config.command) < sizeof summary->command)
         fc_text_fit(run->config.command, summary->command, sizeof summary->command);
     summary->seed = run->scenario->seed;
@@ -243,10 +282,19 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     }
     fc_eclipse_conclude(run, summary);
 
+    err = verify_figures(run, summary);
+    if (err != FC_OK)
+        return err;
+    /* Copy the first invariant that was violated, if any, with the nodes' names as the user knows
+     * them. */
+    fc_names_copy(run, run->failure, summary->failure, sizeof summary->failure);
+
     check_expectations(run, summary);
     waive_fault_expectations(run, summary);
     fc_run_network_limits(run);
     fc_run_warn_if_idle(run, summary);
+    fc_countries_warn_of_hubs(run);
+    fc_run_warn_of_unused_keys(run);
     fc_warnings_merge(&summary->warnings, &run->warnings);
     if (run->config.out_dir)
         return fc_run_write(run, summary);

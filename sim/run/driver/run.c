@@ -32,7 +32,7 @@ static void count_message(struct fc_run *run, uint32_t from, uint32_t to, enum f
     uint64_t now_us = fc_run_now_us(run);
     fc_results_message(run->results, now_us, from, to, traffic, bytes);
     if (now_us >= run->scenario->measure_us)
-        fc_underlay_count(run->underlay, from, to, bytes);
+        fc_underlay_count(run->underlay, now_us, from, to, bytes);
 }
 
 static void on_sent(void *ctx, uint32_t from, uint32_t to, struct fc_span message)
@@ -57,7 +57,7 @@ static bool tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message
 static void on_pushed(void *ctx, uint32_t node, uint32_t from, uint32_t owner, fc_version version)
 {
     struct fc_run *run = ctx;
-    if (owner < run->fleet.feeds)
+    if (fc_work_has_feed(run, owner))
         fc_results_payload(run->results, fc_run_now_us(run), from, node, owner, version);
 }
 
@@ -65,7 +65,7 @@ static void on_accepted(void *ctx, uint32_t node, uint32_t from, uint32_t owner,
                         const struct fc_arrival *head)
 {
     struct fc_run *run = ctx;
-    if (owner < run->fleet.feeds) {
+    if (fc_work_has_feed(run, owner)) {
         if (run->events)
             fc_event_accepted(run, node, from, owner, head->version);
         fc_results_deliver(run->results, fc_run_now_us(run), node, from, owner, head->version);
@@ -85,6 +85,8 @@ static void on_life(void *ctx, uint32_t node, bool up)
     fc_event_life(run, node, up);
     if (run->fleet.light)
         fc_run_say(run, "n%u %s", node, up ? "starts" : "crashes");
+    if (run->fleet.world)
+        fc_results_registry(run->results, fc_world_registry_bytes(run->fleet.world));
     if (node < run->total)
         fc_results_up(run->results, fc_run_now_us(run), node, up);
     fc_bootstrap_life(run, node, up);
@@ -263,7 +265,7 @@ static enum fc_err make_fleet(struct fc_run *run)
         .lmdb_dir = run->config.lmdb_dir,
         .observer = {.ctx = run,
                      .sent = on_sent,
-                     .arrived = run->events ? on_arrived : NULL,
+                     .arrived = run->config.events_path ? on_arrived : NULL,
                      .pushed = on_pushed,
                      .accepted = on_accepted,
                      .signed_head = on_signed,
@@ -299,6 +301,7 @@ static enum fc_err make_results(struct fc_run *run)
                                        .no_catch_up = scenario->federation.kind == FC_NODE_LIGHT,
                                        .startup = true,
                                        .events_path = run->config.events_path};
+    config.recounts = scenario->probe && scenario->federation.kind == FC_NODE_FULL;
     config.trees = strncmp(scenario->federation.spread, "plumtree", strlen("plumtree")) == 0;
     if (scenario->federation.start == FC_START_SEEDED)
         config.seeded = scenario->federation.nodes;
@@ -368,6 +371,8 @@ static enum fc_err begin(struct fc_run *run)
     if (err == FC_OK)
         err = make_results(run);
     if (err == FC_OK)
+        err = fc_underlay_record_loads(run->underlay, fc_results_interval_us(run->results));
+    if (err == FC_OK)
         err = fc_run_modules_begin(run);
     if (err == FC_OK)
         err = make_fleet(run);
@@ -375,7 +380,6 @@ static enum fc_err begin(struct fc_run *run)
         return err;
     describe_nodes(run);
     fc_run_record_classes(run);
-    fc_countries_warn_of_hubs(run);
     start_nodes(run);
     err = fc_names_select(run);
     if (err == FC_OK)

@@ -81,6 +81,13 @@ static void tell_end(struct fc_run *run, const struct fc_active_fault *fault)
     fc_results_fault_end(run->results, fc_run_now_us(run), fault->number);
 }
 
+void fc_fault_note_lifted(struct fc_run *run, enum fc_fault_kind kind)
+{
+    for (uint32_t i = 0; i < run->fault_count; i++)
+        if (run->faults[i]->begun && run->faults[i]->spec.kind == kind)
+            fc_results_fault_lifted(run->results, fc_run_now_us(run), run->faults[i]->number);
+}
+
 static void begin(struct fc_run *run, struct fc_active_fault *fault)
 {
     const struct fc_fault_spec *spec = &fault->spec;
@@ -96,6 +103,8 @@ static void begin(struct fc_run *run, struct fc_active_fault *fault)
     run->decisions.fault = fault->number;
     plays[spec->kind](run, fault, FC_PHASE_BEGIN);
     run->decisions.is_deciding = false;
+    if (joins)
+        fc_results_fault_nodes(run->results, fault->number, fc_fleet_count(&run->fleet) - before);
     if (joins)
         fc_warn(&run->warnings, "join-skipped",
                 spec->pick.count - (fc_fleet_count(&run->fleet) - before),

@@ -13,6 +13,7 @@ void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum 
     fc_fault_warn_of_transit(run, fault);
     if (phase == FC_PHASE_END) {
         fc_network_heal(network, false); /* isolated nodes stay isolated */
+        fc_fault_note_lifted(run, FC_FAULT_PARTITION);
         return;
     }
     if (parts > 1)
@@ -28,6 +29,10 @@ void fc_fault_heal(struct fc_run *run, struct fc_active_fault *fault, enum fc_ph
     (void)fault, (void)phase;
     fc_network_heal(fc_fleet_network(&run->fleet), true); /* ends isolation too */
     fc_fault_end_outages(run);
+    fc_fault_note_lifted(run, FC_FAULT_PARTITION);
+    fc_fault_note_lifted(run, FC_FAULT_ISOLATE);
+    fc_fault_note_lifted(run, FC_FAULT_SITE_DOWN);
+    fc_fault_note_lifted(run, FC_FAULT_EDGE_DOWN);
 }
 
 void fc_fault_isolate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)

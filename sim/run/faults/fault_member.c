@@ -44,6 +44,7 @@ static void register_newcomer(struct fc_run *run, const struct fc_active_fault *
     fc_run_place_newcomer(run, node);
     fc_run_describe_node(run, node, name);
     fc_run_record_class(run, node);
+    fc_work_add_joiner(run, node);
 }
 
 /* Adds a light node, which has no replica and needs no certificate. */
@@ -134,6 +135,7 @@ static void mark_as_left(struct fc_run *run, uint32_t owner)
     if (run->left[owner])
         return;
     run->left[owner] = 1;
+    fc_event_leave(run, owner);
     fc_results_leave(run->results, fc_run_now_us(run), owner);
 }
 
@@ -172,8 +174,7 @@ void fc_fault_leave(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
 {
     struct fc_world *world = run->fleet.world;
     uint32_t removed = 0;
-    /* Joiners are numbered after the initial nodes and feeds. */
-    uint32_t first = run->fleet.feeds > run->fleet.nodes ? run->fleet.feeds : run->fleet.nodes;
+    const uint32_t first = fc_fleet_first_joiner_feed(&run->fleet);
     (void)phase;
     for (uint32_t i = first; i < fc_world_count(world) && removed < fault->spec.pick.count; i++) {
         uint32_t via = pick_honest_node(run);

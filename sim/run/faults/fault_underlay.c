@@ -202,7 +202,7 @@ static void set_down(struct fc_run *run, struct fc_active_fault *fault, bool dow
 
 static bool are_all_connected(const struct fc_run *run)
 {
-    for (uint32_t i = 0; i < run->fleet.nodes; i++)
+    for (uint32_t i = 0; i < fc_fleet_count(&run->fleet); i++)
         if (!fc_underlay_connected(run->underlay, 0, i))
             return false;
     return true;
