@@ -5,7 +5,7 @@ const Report = {};
 Report.data = JSON.parse(document.getElementById("data").textContent);
 
 /* RFC 4180, as fedcat-sim writes it: a row is a line. Rows as objects; numbers where they look so. */
-Report.rows = function (text) {
+Report.rows = function (text, textColumns = []) {
   const lines = text.split("\n").filter((line) => line !== "");
   if (lines.length === 0) return [];
   const split = (line) => {
@@ -30,7 +30,7 @@ Report.rows = function (text) {
       at++;
     }
   };
-  const texts = new Set(["name", "country", "what", "state", "role", "set", "measure", "unit", "origin", "receiver"]);
+  const texts = new Set(["name", "country", "what", "state", "role", "set", "measure", "unit", "origin", "receiver", ...textColumns]);
   const columns = split(lines[0]);
   return lines.slice(1).map((line) => {
     const fields = split(line), row = {};
@@ -42,9 +42,9 @@ Report.rows = function (text) {
   });
 };
 
-Report.table = function (name) {
+Report.table = function (name, textColumns = []) {
   const part = Report.data.files[name];
-  return part ? Report.rows(part.text) : [];
+  return part ? Report.rows(part.text, textColumns) : [];
 };
 Report.step = (name) => Report.data.files[name]?.step ?? 1;
 

@@ -128,5 +128,6 @@
     };
   }
 
+  report.timeChart = chart;
   report.freshnessPlots = () => (samples.length > 0 ? [freshness(), age()] : []);
 })();

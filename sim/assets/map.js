@@ -104,6 +104,8 @@
     if (nodes.length === 0) return null;
     const { kind, points } = placed(nodes), byNode = new Map(nodes.map((it) => [it.node, it]));
     const separated = kind !== "circle" && separate(points);
+    const cables = kind === "circle" ? null : Report.cableView();
+    cables?.sites.forEach((point, site) => points.set(site, point));
     document.getElementById("outlines").hidden = kind !== "europe";
     const step = Math.ceil(allLinks.length / linksMost);
     const links = allLinks.filter((it, i) => i % step === 0 && points.has(it.a) && points.has(it.b));
@@ -112,7 +114,7 @@
     for (const role of ["median", "fastest", "slowest"]) { const way = ways(role); if (way) views.set(role, way); }
     const names = { median: "Path of the median delta", fastest: "Path of the fastest delta", slowest: "Path of the slowest delta" };
     const size = nodes.length > 20000 ? 2 : nodes.length > 3000 ? 3 : nodes.length > 400 ? 5 : 8;
-    const view = { role: views.has("median") ? "median" : "states", index: 0 };
+    const view = { role: cables ? "cables" : views.has("median") ? "median" : "states", index: 0 };
     const onGround = kind === "europe" ? { coordinateSystem: "geo" } : {};
 
     const symbols = { up: "circle", behind: "diamond", down: "circle", has: "circle", waits: "circle", publisher: "pin", dishonest: "triangle" }, hollow = ["down", "waits"];
@@ -143,6 +145,13 @@
         ...attackers(colours),
       ];
     }
+    function cableSeries(colours) {
+      return [
+        ...cables.levels(colours).map((level) => lines(level.name, level.pairs, level.colour, 0.9, level.width)),
+        scatter("nodes", nodes.map((it) => it.node), "up", colours.muted, { symbolSize: Math.min(size, 5) }),
+        { ...cables.labels(colours), ...onGround },
+      ];
+    }
     function way(colours) {
       const { arrivals, times } = views.get(view.role), now = times[view.index];
       const here = arrivals.filter((it) => it.after_us <= now && points.has(it.node));
@@ -161,6 +170,7 @@
     const plot = {
       title: kind === "circle" ? "Nodes and links" : "Map", full: true, tall: true, canvas: true,
       note: (kind === "circle" ? "Nodes in numerical order, since none has a location, and the overlay's final links." : "The location of each node, and the overlay's final links.")
+        + (cables ? " Cables are the topology's edges, labelled with their peak load." : "")
         + (separated ? " Nodes at one site are drawn around it." : "")
         + (nodes.length < all.length ? ` ${all.length - nodes.length} nodes without a location are not shown.` : "") + (links.length < allLinks.length ? ` ${links.length} of ${allLinks.length} links are drawn.` : ""),
       label: "", tableTitle: "Data shown on the map", most: 1000,
@@ -169,14 +179,19 @@
         ...Report.base(colours, {}), grid: undefined, ...ground(kind, points, colours),
         legend: { ...Report.base(colours, {}).legend, icon: undefined },
         tooltip: { ...Report.base(colours, {}).tooltip, trigger: "item", formatter: (it) => {
+          if (it.data?.tip) return it.data.tip;
           const node = byNode.get(it.data?.node);
           return node ? Report.tip(node.name, [{ text: [node.country, it.seriesName].filter((word) => word).join(", ") }, { text: `${node.degree} links, ${node.delivered.toLocaleString("en")} deltas delivered` }]) : "";
         } },
-        series: view.role === "states" ? states(colours) : way(colours),
+        series: view.role === "cables" ? cableSeries(colours) : view.role === "states" ? states(colours) : way(colours),
       }),
     };
     function tell() {
       const name = (node) => byNode.get(node)?.name ?? `node ${node}`;
+      if (view.role === "cables") {
+        Object.assign(plot, { head: cables.head, rows: cables.rows, label: cables.label });
+        return "the whole run";
+      }
       if (view.role === "states") {
         const state = past.at(view.index), count = { up: 0, behind: 0, down: 0 };
         honest.forEach((node) => count[state.get(node)]++);
@@ -195,11 +210,13 @@
     }
     const time = mover(2, (index) => { view.index = index; const text = tell(); plot.refresh?.(); return text; });
     const choice = make("select", { onchange: () => choose(choice.value) },
+      cables ? make("option", { value: "cables" }, "Cables and their peak load") : null,
       ...[...views.keys()].map((role) => make("option", { value: role }, names[role])),
       past ? make("option", { value: "states" }, "Node states over time") : null);
     function choose(role) {
       view.role = role;
-      const count = role === "states" ? past.times.length : views.get(role).times.length;
+      time.element.forEach((it) => { it.style.display = role === "cables" ? "none" : ""; });
+      const count = role === "cables" ? 1 : role === "states" ? past.times.length : views.get(role).times.length;
       time.reset(count, role === "states" ? 0 : Math.round(count * 0.6));
     }
     if (!past && views.size === 0) return null;

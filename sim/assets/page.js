@@ -40,10 +40,11 @@
       has("rmr") && tile("Redundancy", [digits(m.rmr), ""], "extra payloads per node"),
       has("bytes_ratio") && tile("Bytes / minimum possible", [`${digits(m.bytes_ratio, 4)} ×`, ""], `${say(m.bytes, "B")} on all links`),
       has("cross_border") && tile("Across borders", [share(m.cross_border), ""], `of all bytes; ${say(m.cross_border_bytes, "B")}`),
+      has("edge_utilization_peak") && tile("Busiest cable, at its peak", [digits(100 * m.edge_utilization_peak), "%"], `of its speed; the highest mean is ${digits(100 * m.edge_utilization_max)} %`),
       has("eclipsed_share") && tile("Eclipsed", [share(m.eclipsed_share), ""], `${m.eclipsed} of ${m.newcomers_judged} newcomers`),
       has("ldh_mean") && tile("Last delivery hop", [digits(m.ldh_mean), ""], `mean; at most ${m.ldh_max}`),
       m.faults > 0 && tile("Converged after a fault", has("converge_max_us") ? parts(m.converge_max_us, "us") : ["not in this run", ""], m.faults > 1 ? `slowest of ${m.faults} faults` : "from the end of the fault"),
-      has("heal_ratio") && has("converge_max_us") && tile("Bytes to recover / missing", [`${digits(m.heal_ratio)} ×`, ""], `${say(m.heal_bytes, "B")} for ${say(m.heal_missing, "B")}${m.faults > 1 ? `, summed over ${m.faults} faults` : ""}`),
+      has("heal_ratio") && has("converge_max_us") && tile("Bytes to recover / missing", [`${digits(m.heal_ratio)} ×`, ""], `${say(m.heal_bytes, "B")} for ${say(m.heal_missing, "B")}${m.faults > 1 ? `, in ${m.faults} faults` : ""}`),
       has("catch_up_mean_us") && tile("Catch-up of a node", parts(m.catch_up_mean_us, "us"), `mean of ${m.catch_ups}; ${say(m.catch_up_bytes, "B")} received`),
       m.startup_deltas > 0 && m.startup_deltas < m.deltas && tile("Start-up", parts(m.startup_us, "us"), `deltas left out of latencies: ${m.startup_deltas}`),
       has("degree_mean") && tile("Links per node", [digits(m.degree_mean), ""], `mean; at most ${m.degree_max}${has("path_mean") ? `; path ${digits(m.path_mean)}` : ""}`),
@@ -139,6 +140,11 @@
       rows.map((it) => [it.what, it.nodes, clock(it.time_us), it.end_us === null ? "never" : clock(it.end_us), it.converge_us === null ? (it.end_us === null ? "" : "not in this run") : say(it.converge_us, "us"), say(it.missing_bytes, "B"), it.converge_us === null ? "" : say(it.heal_bytes, "B")])));
   }
 
+  function periods() {
+    const table = Report.periodTable();
+    return table && section("Latency by country and fault period", table);
+  }
+
   /* -- nodes -------------------------------------------------------------------------------- */
 
   function nodeTable() {
@@ -217,7 +223,7 @@
     const map = Report.mapPlot();
     main.append(section("Summary", tiles(), trafficNote()), ...[expectations(), repeat()].filter((it) => it),
       section("What happened", make("div", { class: "plots" }, ...[map, ...Report.runPlots()].filter((it) => it).map(Report.figure))),
-      ...[classes(), faults(), nodeTable(), measures()].filter((it) => it));
+      ...[classes(), faults(), periods(), nodeTable(), measures()].filter((it) => it));
   }
   function sweepPage() {
     const all = Report.groups(), failed = Report.runs.filter((it) => it.failure), names = [...new Set(Report.runs.map((it) => it.name))];

@@ -159,7 +159,7 @@
     };
   }
 
-  Report.runPlots = () => [convergence(), ...Report.freshnessPlots(), propagation(), distribution(), lastNode(), redundancy(), traffic(), degrees()].filter((it) => it);
+  Report.runPlots = () => [convergence(), ...Report.cablePlots(), ...Report.freshnessPlots(), propagation(), distribution(), lastNode(), redundancy(), traffic(), degrees()].filter((it) => it);
   Report.tip = tip;
   Report.styles = styles;
 })();

@@ -10,6 +10,7 @@
 #include "sim/report/join.h"
 #include "sim/report/labels.h"
 #include "sim/results/results.h"
+#include "sim/underlay/underlay.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
@@ -22,12 +23,16 @@ struct part {
     bool thins;
     bool optional; /* earlier versions did not write it */
     bool grouped;  /* rows with the same first field are shown or left out together */
+    const char *header; /* NULL: fc_results_columns knows it */
 };
 static const struct part parts[] = {
     {"scenario.yaml", 0, false}, {"deltas.csv", 17, true}, {"series.csv", 14, false},
     {"latency.csv", 3, false},   {"nodes.csv", 21, true},  {"links.csv", 5, true},
     {"faults.csv", 7, false},    {"states.csv", 3, false}, {"spread.csv", 7, true},
     {"freshness.csv", 10, true, true, true},
+    {"periods.csv", 10, true, true, true},
+    {"edges.csv", 11, true, true, false, FC_EDGE_COLUMNS},
+    {"edge_loads.csv", 7, true, true, true, FC_EDGE_LOAD_COLUMNS},
 };
 
 /* -- text for the page ------------------------------------------------------------------------ */
@@ -135,7 +140,7 @@ static void add_key_labels(const struct fc_join *join, struct fc_buf *out)
 static enum fc_err check_header(const char *path, const char *line, const struct part *part,
                                 struct fc_error *error)
 {
-    const char *columns = fc_results_columns(part->name);
+    const char *columns = part->header ? part->header : fc_results_columns(part->name);
     size_t len = strcspn(columns, ",");
     for (uint32_t i = 1; i < part->columns; i++)
         len += 1 + strcspn(columns + len + 1, ",");
