@@ -9,8 +9,9 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 PLUMBING = re.compile(r"(cosign|charter sign|admit|applications|submit(?! .*--to\b| --to\b))\b")
-# The only places that may name plumbing: its list, the overrides, and earlier releases.
-MAY_NAME_PLUMBING = {"Plumbing", "Overriding these checks", "Nodes of earlier releases"}
+UNCHECKED = {"changelog.md", "commands.md"}  # the second is generated from the help
+# The only places that may name plumbing: the overrides, and earlier releases.
+MAY_NAME_PLUMBING = {"Overriding these checks", "Nodes of earlier releases"}
 
 
 @cache
@@ -43,7 +44,7 @@ def faults(page):
 
 def main():
     pages = [ROOT / "README.md", *sorted(ROOT.glob("docs/*/*.md"))]
-    found = [f"{page.name}: {fault}" for page in pages if page.name != "changelog.md"
+    found = [f"{page.name}: {fault}" for page in pages if page.name not in UNCHECKED
              for fault in faults(page)]
     if help_of.cache_info().currsize < 50:
         found.append("too few commands were found in the manual")

@@ -1,0 +1,121 @@
+#!/usr/bin/env python3
+"""Checks docs/reference/commands.md against the program's help.
+
+    FEDCAT=PROGRAM tests/manual/commands.py
+
+With FEDCAT_GOLDEN_WRITE=1, it writes the page. The page is the output of `fedcat manual`, converted
+from roff to Markdown.
+"""
+import difflib
+import os
+import re
+import subprocess
+import sys
+import textwrap
+from pathlib import Path
+
+PAGE = Path(__file__).resolve().parents[2] / "docs/reference/commands.md"
+WIDTH = 120
+INTRODUCTION = """\
+# Commands
+
+<!-- Do not edit. FEDCAT_GOLDEN_WRITE=1 FEDCAT=PROGRAM tests/manual/commands.py writes this page. -->
+This page lists every command and option of `fedcat`. `fedcat help COMMAND` and `man fedcat` show the same text.
+[Commands and settings](commands-and-settings.md) has the exit statuses, the files and the settings."""
+
+
+def fedcat(*arguments):
+    return subprocess.run([os.environ["FEDCAT"], *arguments], check=True, capture_output=True,
+                          encoding="utf-8").stdout
+
+
+def plain(roff):
+    """Removes the font changes and the escapes."""
+    escapes = {"-": "-", "e": "\\", "&": ""}
+    return re.sub(r"\\(?:f[BIR]|(.))", lambda match: escapes[match[1]] if match[1] else "", roff)
+
+
+def markdown(text):
+    """Sets options as code, and escapes what Markdown would take for markup."""
+    def convert(match):
+        code, option, special = match.groups()
+        if option:
+            return f"`{option}`"
+        return code or f"\\{special}"
+
+    return re.sub(r"(`[^`]*`)|(?<![\w-])(--[a-z][a-z-]*)|([*<\\])", convert, text)
+
+
+def paragraph(text):
+    """Wraps the text, but never before a word that would start a list or a quotation."""
+    glued = re.sub(r" (?=[-+>#=]|\d+[.)] )", "\0", markdown(text))
+    lines = textwrap.wrap(glued, WIDTH, break_long_words=False, break_on_hyphens=False)
+    return "\n".join(lines).replace("\0", " ")
+
+
+def option_table(roff, usage=""):
+    """The manual page does not say which values are optional, so that is taken from `usage`."""
+    rows = []
+    for term, meaning in re.findall(r"^\.TP\n(.*)\n(.*)", roff, re.MULTILINE):
+        letter, name, value = re.fullmatch(r"(?:(-.), )?(--\S+) ?(.*)", plain(term)).groups()
+        if f"{name}[=" in usage:
+            form = f"`{name}[={value}]`"
+        else:
+            form = f"`{name} {value}`" if value else f"`{name}`"
+        if letter:
+            form = f"`{letter}`, {form}"
+        cells = [cell.replace("|", "\\|") for cell in (form, markdown(plain(meaning)))]
+        rows.append(f"| {' | '.join(cells)} |")
+    return "\n".join(["| option | meaning |", "|---|---|", *rows]) if rows else ""
+
+
+def code_block(lines):
+    return "\n".join(f"    {line}" for line in lines)
+
+
+def command_blocks(roff):
+    synopsis, _, rest = roff.partition("\n")
+    name, _, arguments = plain(synopsis).strip('"').removeprefix("fedcat ").partition(" ")
+    # One line for each subcommand. Alternatives within brackets stay together.
+    forms = [arguments] if arguments.startswith("[") else arguments.split(" | ")
+    description = re.split(r"^\.[TP]P$", rest, maxsplit=1, flags=re.MULTILINE)[0]
+    summary, _, details = plain(description).partition("\n")
+    example = re.search(r"^\.nf\n(.*?)\n\.fi$", rest, re.MULTILINE | re.DOTALL)[1]
+
+    yield f"### fedcat {name}"
+    yield paragraph(summary)
+    if arguments:
+        yield code_block(f"fedcat {name} {form}" for form in forms)
+    yield paragraph(details)
+    yield option_table(rest, fedcat(name, "--usage"))
+    yield "Example:"
+    yield code_block(plain(example).splitlines())
+
+
+def page_blocks():
+    sections = dict(re.findall(r"^\.SH ([^\n]*)\n(.*?)(?=^\.SH )", fedcat("manual"),
+                               re.MULTILINE | re.DOTALL))
+    yield INTRODUCTION
+    yield "## Common options"
+    yield option_table(sections["COMMON OPTIONS"])
+    for heading, roff in sections.items():
+        if heading.startswith("COMMANDS: "):
+            yield f"## {heading.removeprefix('COMMANDS: ')}"
+            for command in re.split(r"^\.SS ", roff, flags=re.MULTILINE)[1:]:
+                yield from command_blocks(command)
+
+
+def main():
+    page = "\n\n".join(block for block in page_blocks() if block) + "\n"
+    if os.environ.get("FEDCAT_GOLDEN_WRITE") == "1":
+        PAGE.write_text(page, encoding="utf-8")
+    held = PAGE.read_text(encoding="utf-8")
+    if held != page:
+        print(*difflib.unified_diff(held.splitlines(), page.splitlines(), PAGE.name, "the help",
+                                    n=0, lineterm=""), sep="\n", file=sys.stderr)
+        sys.exit(f"{PAGE.name} is stale: FEDCAT_GOLDEN_WRITE=1 FEDCAT={os.environ['FEDCAT']} "
+                 "tests/manual/commands.py")
+
+
+if __name__ == "__main__":
+    main()
