@@ -41,7 +41,6 @@
     "              }"
 #define COUNTED(id, name, ...)            "                \"" name "\",\n"
 #define FIELD(id, name, ...)              "                  \"" name "\",\n"
-#define IN_TEXT(id, name, ...)            ", `" name "`"
 #define ROW(id, name, other, values, ...) "| `" name "` | " other " | " values " |\n"
 
 /* What stands between two pieces of a file. */
@@ -64,8 +63,6 @@ static const struct {
      "                  \"key\",\n"},
     {"node/http/v1/openapi.json", "                  \"variant-of\",\n", FC_ATTRIBUTE_TABLE(FIELD),
      "                  \"bbox\"\n"},
-    {"docs/use/api.md", "as plain text or ignored |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
-     " | one of the values given"},
     {"docs/use/searching.md", "| field | alias | values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
      "\n### Dates, amounts and areas"},
     {"docs/use/searching.md", "| field | alias | matches |\n|---|---|---|\n", FC_FILTER_TABLE(ROW),
