@@ -229,6 +229,7 @@ fc_add_test(manual_site COMMAND ${here}/manual/site PACKAGES site)
 fc_add_test(manual_site_in_browser COMMAND ${here}/manual/site --browser
             PACKAGES site node chromium-headless-shell)
 fc_add_test(manual_commands COMMAND ${here}/manual/commands.py NEEDS fedcat)
+fc_add_test(manual_filters COMMAND ${here}/filters/page.py NEEDS fedcat)
 fc_add_script(manual_first_pages manual/first_pages NEEDS fedcat-sim)
 
 # The project itself: source rules, lint, the demo, build folders and packages.

@@ -70,7 +70,7 @@ try {
     ["backup_within", "reference/commands-and-settings.html"],
     ["--max-delete", "publish/import-export.html"],
     ["governance.forward_to", "operate/federation.html"],
-    ["jurisdiction-only:EU", "use/cloud-services.html"],
+    ["jurisdiction-only:EU", "use/searching.html"],
     ["dead machine", "operate/recovery.html"],
     ["FedcatBackupOld", "#fedcatbackupold"],
   ]) {

@@ -1,7 +1,8 @@
 /* The tables of facets, by which entries are counted and filtered, and of the other filters. One
  * row defines a filter for the index, the query syntax, the API, MCP, help and completion. Each
  * layer expands only the columns that it needs. tests/unit/node/http/v1/test_facets.c checks
- * openapi.json and docs/ against the rows, and rewrites them with FEDCAT_GOLDEN_WRITE=1. */
+ * openapi.json against the rows, and tests/filters/page.py checks docs/reference/filters.md. Both
+ * rewrite their file with FEDCAT_GOLDEN_WRITE=1. */
 #ifndef FC_STORE_INDEX_ANALYSER_FACETS_H
 #define FC_STORE_INDEX_ANALYSER_FACETS_H
 
@@ -31,7 +32,7 @@ struct fc_facet_definition {
 #define FC_SCHEME_EXAMPLES "gaia-x, gaia-x-l1, gaia-x-l2, iso-27001, secnumcloud, c5, hds, ..."
 
 /* Each row is X(id, name, alias, description, SYNTAX(...), ...). The description of the values
- * appears in docs/use/searching.md. SYNTAX initialises a struct fc_filter_syntax
+ * appears in `fedcat help filters`. SYNTAX initialises a struct fc_filter_syntax
  * (store/search/parse/filter_syntax.h), and the remaining arguments a struct fc_facet_definition.
  * A facet's name on the page is `facet.name.NAME` in node/web/i18n. The values of CONFORMS and the
  * facets after it are not taken from an entry's document, so the analyser makes no terms for

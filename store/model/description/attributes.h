@@ -2,8 +2,9 @@
  * attribute for documents, the index, filters, orders, facets, the API, MCP, pages, sheets and the
  * form. Only its translations are elsewhere: `field.NAME` in node/web/i18n,
  * store/search/parse/field_names.txt and node/formats/sheet/attribute_headings.txt.
- * tests/unit/node/http/v1/test_facets.c checks openapi.json and docs/ against the table, and
- * rewrites them with FEDCAT_GOLDEN_WRITE=1. */
+ * tests/unit/node/http/v1/test_facets.c checks openapi.json against the table, and
+ * tests/filters/page.py checks docs/reference/filters.md. Both rewrite their file with
+ * FEDCAT_GOLDEN_WRITE=1. */
 #ifndef FC_STORE_MODEL_DESCRIPTION_ATTRIBUTES_H
 #define FC_STORE_MODEL_DESCRIPTION_ATTRIBUTES_H
 

@@ -1,5 +1,5 @@
 /* The monthly cost: what a month of continuous use costs, as one figure by which offers can be
- * ranked. docs/use/prices.md states the rules. */
+ * ranked. docs/use/searching.md states the rules. */
 #ifndef FC_STORE_MODEL_PRICE_MONTHLY_H
 #define FC_STORE_MODEL_PRICE_MONTHLY_H
 

@@ -39,9 +39,8 @@
     "                  \"type\": \"string\"\n"                                                     \
     "                }\n"                                                                          \
     "              }"
-#define COUNTED(id, name, ...)            "                \"" name "\",\n"
-#define FIELD(id, name, ...)              "                  \"" name "\",\n"
-#define ROW(id, name, other, values, ...) "| `" name "` | " other " | " values " |\n"
+#define COUNTED(id, name, ...) "                \"" name "\",\n"
+#define FIELD(id, name, ...)   "                  \"" name "\",\n"
 
 /* What stands between two pieces of a file. */
 static const struct {
@@ -63,10 +62,6 @@ static const struct {
      "                  \"key\",\n"},
     {"node/http/v1/openapi.json", "                  \"variant-of\",\n", FC_ATTRIBUTE_TABLE(FIELD),
      "                  \"bbox\"\n"},
-    {"docs/use/searching.md", "| field | alias | values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
-     "\n### Dates, amounts and areas"},
-    {"docs/use/searching.md", "| field | alias | matches |\n|---|---|---|\n", FC_FILTER_TABLE(ROW),
-     "\nA date is"},
 };
 
 static void texts_follow_the_table(void **state)
