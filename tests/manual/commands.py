@@ -19,9 +19,10 @@ WIDTH = 120
 INTRODUCTION = """\
 # Commands
 
-<!-- Do not edit. FEDCAT_GOLDEN_WRITE=1 FEDCAT=PROGRAM tests/manual/commands.py writes this page. -->
-This page lists every command and option of `fedcat`. `fedcat help COMMAND` and `man fedcat` show the same text.
-[Commands and settings](commands-and-settings.md) has the exit statuses, the files and the settings."""
+<!-- Do not edit. tests/manual/commands.py writes this page. -->
+This page lists every command and option of `fedcat`. `fedcat help COMMAND` and `man fedcat` show
+the same text. [Commands and settings](commands-and-settings.md) has the exit statuses, the files
+and the settings."""
 
 
 def fedcat(*arguments):
