@@ -10,7 +10,6 @@
 #include "sim/report/join.h"
 #include "sim/report/labels.h"
 #include "sim/results/results.h"
-#include "sim/underlay/underlay.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 

@@ -92,7 +92,7 @@ static struct fc_freshness_row *cell_of(const struct census *census, uint32_t or
 static bool is_origin(const struct fc_results *results, uint32_t host)
 {
     return host != FC_RESULTS_NONE && !results->nodes[host].dishonest &&
-           !results->nodes[host].left && fc_results_joined_us(results, host) != UINT64_MAX;
+           !results->nodes[host].left && results->nodes[host].joined_us != UINT64_MAX;
 }
 
 /* Counts a copy for each pair of a feed in class `origin` and a node in class `receiver`. */

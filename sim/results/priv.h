@@ -40,7 +40,7 @@ struct fc_result_node {
     uint32_t backlog;  /* deltas published before its first start */
     uint32_t catch_up; /* row of its current catch-up, from 1; 0: none */
     uint64_t up_since_us;
-    uint64_t joined_us;          /* its first start; 0 if it was seeded */
+    uint64_t joined_us;          /* as fc_results_joined_us returns it */
     uint64_t start_number;       /* the place of its latest start among those of all nodes */
     uint64_t missing_counted_us; /* a recovery has counted what it lacks of the earlier deltas */
     uint64_t bytes_out[FC_TRAFFIC_COUNT], bytes_in[FC_TRAFFIC_COUNT];

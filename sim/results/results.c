@@ -28,6 +28,8 @@ static bool allocate(struct fc_results *results)
     memset(results->feed_host, 0xff, (feeds + 1) * sizeof(uint32_t));
     for (uint32_t i = 0; i < nodes; i++)
         results->nodes[i].latitude_udeg = results->nodes[i].longitude_udeg = FC_RESULTS_NOWHERE;
+    for (uint32_t i = results->config.seeded; i < nodes; i++)
+        results->nodes[i].joined_us = UINT64_MAX;
     return true;
 }
 
@@ -165,7 +167,7 @@ void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bo
         return;
     it->up = up;
     it->catch_up = 0;
-    if (up && !it->known && node >= results->config.seeded) {
+    if (up && it->joined_us == UINT64_MAX) {
         it->joined_us = at_us;
         fc_floor_on_join(results, at_us);
     }
@@ -186,8 +188,6 @@ void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bo
 
 uint64_t fc_results_joined_us(const struct fc_results *results, uint32_t node)
 {
-    if (!results->nodes[node].known && node >= results->config.seeded)
-        return UINT64_MAX;
     return results->nodes[node].joined_us;
 }
 

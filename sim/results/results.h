@@ -30,6 +30,13 @@ enum {
 
 #define FC_RESULTS_NOWHERE INT32_MIN /* degrees of a node without a place */
 
+/* The columns of edges.csv and edge_loads.csv, which sim/underlay writes. */
+#define FC_EDGE_COLUMNS                                                                            \
+    "a,b,country_a,country_b,latency_us,bandwidth_bps,bytes_ab,bytes_ba,messages_ab,messages_ba,"  \
+    "utilization,peak_bps,peak_utilization,peak_us,overloaded_us,latitude_a,longitude_a,"          \
+    "latitude_b,longitude_b"
+#define FC_EDGE_LOAD_COLUMNS "time_us,a,b,bytes_ab,bytes_ba,load_bps,utilization"
+
 struct fc_results_config {
     uint32_t nodes, feeds;
     uint64_t run_us;         /* expected; a longer one is fine */

@@ -319,7 +319,7 @@ static bool find_joiner_site(struct fc_run *run, uint32_t node, struct fc_rng *r
 
     const bool is_found = init_group_placement(run, group, &placement) == FC_OK;
     if (is_found)
-        *site = fc_placement_site(&placement, earlier, fc_run_newcomers(run->scenario), rng);
+        *site = fc_placement_site(&placement, earlier, run->fleet.config.newcomers, rng);
     fc_placement_finish(&placement);
     return is_found;
 }
@@ -343,10 +343,7 @@ void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
     fc_underlay_place(run->underlay, node, site);
     warn_about_site_latency(run, 1);
 
-    /* Only a site without initial nodes can lie outside their part of the topology for good. */
-    const bool is_stranded =
-        run->first_at[site] == FC_TOPOLOGY_NONE && !fc_underlay_connected(run->underlay, 0, node);
-    fc_warn(&run->warnings, "joiner-without-route", is_stranded,
+    fc_warn(&run->warnings, "joiner-without-route", !fc_underlay_connected(run->underlay, 0, node),
             "a node joined at '%s', which had no route to node 0; unless an outage is the cause, "
             "set placement.largest_part=yes",
             run->topology.sites[site].name);

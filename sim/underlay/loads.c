@@ -33,13 +33,6 @@ enum fc_err fc_underlay_record_loads(struct fc_underlay *underlay, uint64_t inte
     return FC_OK;
 }
 
-void fc_edge_loads_finish(struct fc_edge_loads *loads)
-{
-    free(loads->peaks);
-    free(loads->recorded_bytes);
-    free(loads->rows);
-}
-
 double fc_edge_loads_bps(const struct fc_edge_loads *loads, uint64_t bytes)
 {
     return (double)bytes * 8e6 / (double)loads->interval_us;

@@ -23,8 +23,6 @@ struct fc_edge_loads {          /* all zero: loads are not recorded */
     uint64_t dropped_rows;
 };
 
-void fc_edge_loads_finish(struct fc_edge_loads *loads);
-
 /* Call before counting a message that is sent now. Records the current interval if it is over. */
 void fc_edge_loads_advance(struct fc_underlay *underlay, uint64_t now_us);
 

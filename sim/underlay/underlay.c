@@ -72,7 +72,9 @@ void fc_underlay_destroy(struct fc_underlay *underlay)
     free(underlay->direct);
     free(underlay->edges);
     free(underlay->borders);
-    fc_edge_loads_finish(&underlay->loads);
+    free(underlay->loads.peaks);
+    free(underlay->loads.recorded_bytes);
+    free(underlay->loads.rows);
     free(underlay);
 }
 

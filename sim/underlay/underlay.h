@@ -11,12 +11,6 @@
 #include "sim/results/summary.h"
 #include "sim/topology/route.h"
 
-#define FC_EDGE_COLUMNS                                                                            \
-    "a,b,country_a,country_b,latency_us,bandwidth_bps,bytes_ab,bytes_ba,messages_ab,messages_ba,"  \
-    "utilization,peak_bps,peak_utilization,peak_us,overloaded_us,latitude_a,longitude_a,"          \
-    "latitude_b,longitude_b"
-#define FC_EDGE_LOAD_COLUMNS "time_us,a,b,bytes_ab,bytes_ba,load_bps,utilization"
-
 struct fc_underlay_config {
     const struct fc_topology *topology; /* borrowed */
     uint32_t *site_of; /* of each node; borrowed, and changed by fc_underlay_place */

@@ -6,10 +6,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "net/view/registry.h"
 #include "sim/run/priv.h"
 #include "sim/scenario/classes.h"
 #include "sim/scenario/module_load.h"
 #include "sim/scenario/modules.h"
+#include "store/core/replica/large_version.h"
 
 /* Each key has a code of its own, because a summary keeps one text for each code. */
 static void warn_if(struct fc_run *run, bool is_unused, const char *key, const char *why)
@@ -49,7 +51,34 @@ static void check_federation(struct fc_run *run, const struct fc_federation_spec
             only_full);
     warn_if(run, is_light && federation->pace != defaults->pace, "federation.pace", only_full);
     warn_if(run, is_light && federation->batch_us != 0, "federation.batch", only_full);
+    warn_if(run, is_light && !federation->checkpoints, "federation.checkpoints", only_full);
     warn_if(run, is_light && run->scenario->probe, "run.probe", only_full);
+}
+
+/* Whether reading the topology's file left a note whose kind begins with this text. */
+static bool has_note(const struct fc_topology *topology, const char *prefix)
+{
+    for (uint32_t i = 0; i < topology->note_count; i++)
+        if (strncmp(topology->notes[i].kind, prefix, strlen(prefix)) == 0)
+            return true;
+    return false;
+}
+
+static void check_topology_file(struct fc_run *run)
+{
+    static const char nothing_estimated[] = "no edge's latency was estimated from a distance";
+    const struct fc_import_options *options = &run->scenario->topology_import;
+    const bool has_estimates = has_note(&run->topology, "latency-from-");
+    if (!run->scenario->topology_file)
+        return;
+    warn_if(run,
+            options->values[FC_IMPORT_LATENCY][0] != 0 && !has_estimates &&
+                !has_note(&run->topology, "stated-latency"),
+            "topology.latency", "it is for edges without a latency, and the file has none");
+    warn_if(run, options->values[FC_IMPORT_INFLATION][0] != 0 && !has_estimates,
+            "topology.inflation", nothing_estimated);
+    warn_if(run, options->values[FC_IMPORT_HOP][0] != 0 && !has_estimates, "topology.hop",
+            nothing_estimated);
 }
 
 static void check_links(struct fc_run *run)
@@ -87,6 +116,10 @@ static void check_class(struct fc_run *run, uint32_t index)
             "only spread: eager and protocol modules have a fanout");
     warn_if(run, given->active != 0 && strcmp(class->view, "static") == 0, "classes.active",
             "with view: static, the topology decides who is linked");
+    warn_if(run,
+            given->active > FC_REGISTRY_HUBS && class->dials_only &&
+                strcmp(class->view, "registry") == 0,
+            "classes.active", "a dial-only node keeps at most three links");
     warn_if(run, given->dial_only_max != 0 && !serves_dial_only_nodes, "classes.dial_only_max",
             "it needs view: registry, a class that accepts connections, and dial-only nodes");
     fc_warn(&run->warnings, "empty-class",
@@ -102,7 +135,11 @@ static void check_workload(struct fc_run *run, const struct fc_workload_spec *wo
     warn_if(run, work->zipf_milli != 0 && work->in_turn, "workload.zipf",
             "with in_turn, all feeds publish equally often");
     warn_if(run, work->update_ppm != 0 && work->delete_ppm == 0 && run->fleet.light,
-            "workload.updates", "light nodes keep no entries");
+            "workload.updates", "light nodes keep no entries; it only shifts the random draws");
+    warn_if(run,
+            work->shared_ppm != 0 && run->fleet.light &&
+                work->ops * work->content_bytes_max <= FC_LARGE_VERSION_BYTES,
+            "workload.shared", "light nodes compress only deltas above 64 KiB");
     fc_warn(&run->warnings, "joiners-left-out",
             work->class_name[0] != 0 && fc_scenario_class_has_joiners(scenario, work->class_name) &&
                 !fc_scenario_class_is_for_joiners(scenario, work->class_name),
@@ -176,6 +213,7 @@ void fc_run_warn_of_unused_keys(struct fc_run *run)
         return;
 
     check_federation(run, &defaults.federation);
+    check_topology_file(run);
     check_links(run);
     for (uint32_t i = 0; i < scenario->class_count; i++)
         check_class(run, i);
