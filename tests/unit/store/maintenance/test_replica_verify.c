@@ -68,6 +68,9 @@ static bool harm_nth(struct fc_test_node *node, enum fc_table table, unsigned nt
     }
     fc_kv_cursor_close(cursor);
     fc_kv_abort(txn);
+    /* A version row's value is only a shortcut (test_frame_checksum), so its key is harmed. */
+    if (table == FC_TABLE_BYVER)
+        value.len = 0;
     if (err == FC_OK)
         harm_row(node, table, key, value, harm, at);
     fc_buf_finish(&hold);
