@@ -9,6 +9,7 @@
 
 #include "node/cmd/catalogue/proof_report.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/history_item.h"
 #include "node/control/cli/output_files.h"
 #include "node/governance/governance.h"
 #include "node/governance/records_age.h"
@@ -126,22 +127,17 @@ static enum fc_err compare_head(struct fc_client *client, const struct fc_proof 
                                 enum fc_head_comparison *out)
 {
     struct fc_unpack in;
-    struct fc_record record;
-    struct fc_head head;
+    struct fc_history_item item;
     *out = FC_HEAD_NOT_HELD;
 
-    /* Ask for the one newest head below version + 1. The reply lists [head record, operations]
-     * pairs. */
+    /* Ask for the one newest head below version + 1. */
     enum fc_err err = fc_client_history(client, &proof->participant, proof->version + 1, 1, &in);
     if (err != FC_OK || fc_unpack_array(&in, 0, 1) == 0)
         return err == FC_E_MISSING ? FC_OK : err;
 
-    fc_unpack_array(&in, 2, 2);
-    err = fc_record_parse(fc_unpack_bin(&in, FC_RECORD_BYTES_MAX), &record);
-    if (err == FC_OK)
-        err = fc_head_parse(&record, &head);
-    if (err == FC_OK && head.version == proof->version)
-        *out = fc_hash_eq(&record.hash, &proof->head_hash) ? FC_HEAD_SAME : FC_HEAD_DIFFERS;
+    err = fc_history_item_read(&in, &item);
+    if (err == FC_OK && item.head.version == proof->version)
+        *out = fc_hash_eq(&item.record.hash, &proof->head_hash) ? FC_HEAD_SAME : FC_HEAD_DIFFERS;
     return err;
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/control/cli/client_restricted.h"
+#include "node/control/cli/history_item.h"
 #include "node/ingest/harvest/internal.h"
 
 enum { HEADS_PER_CALL = 64 };
@@ -14,22 +15,16 @@ enum { HEADS_PER_CALL = 64 };
 static enum fc_err add_deleted_in_head(struct fc_unpack *in, fc_version since, fc_version *version,
                                        struct fc_harvest_keys *keys)
 {
-    struct fc_record record;
-    struct fc_head head;
+    struct fc_history_item item;
     struct fc_ops ops;
-    fc_unpack_array(in, 2, 2);
-    const struct fc_span head_record = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
-    const struct fc_span op_bytes = fc_unpack_bin(in, FC_OPS_BYTES_MAX);
-    enum fc_err err = in->err == FC_OK ? fc_record_parse(head_record, &record) : in->err;
-    if (err == FC_OK)
-        err = fc_head_parse(&record, &head);
+    enum fc_err err = fc_history_item_read(in, &item);
     if (err != FC_OK)
         return err;
 
-    *version = head.version;
-    if (head.version <= since || op_bytes.len == 0)
+    *version = item.head.version;
+    if (item.head.version <= since || item.ops.len == 0)
         return FC_OK;
-    err = fc_ops_init(&ops, op_bytes);
+    err = fc_ops_init(&ops, item.ops);
     for (struct fc_op op; err == FC_OK && fc_ops_next(&ops, &op);)
         if (op.kind == FC_OP_DELETE)
             err = fc_harvest_keys_add(keys, &op.key_hash);

@@ -4,7 +4,7 @@
  *   - the severity;
  *   - for how many seconds it must last before the log and the webhook announce it;
  *   - DETAILS_ABOVE if `status` has lines of its own for it, otherwise DETAILS_HERE;
- *   - the step of `fedcat repair` that mends it, or NONE if it only prints the remedy;
+ *   - the step of `fedcat repair` that fixes it, or NONE if it only prints the remedy;
  *   - its alert, which is also the heading of its runbook in docs/operate/troubleshooting.md;
  *   - what is wrong, and what to do. */
 #ifndef FC_NODE_STATE_CONDITIONS_TABLE_H

@@ -114,7 +114,7 @@ static enum fc_err restore_inventory(const struct fc_cli *cli, const char *backu
     return err;
 }
 
-enum fc_err fc_backup_set_store_aside(struct fc_cli *cli)
+enum fc_err fc_backup_rename_old_store(struct fc_cli *cli)
 {
     char *store = fc_home_path(&cli->home, "store"), *aside = NULL;
     enum fc_err err = FC_OK;
@@ -134,7 +134,7 @@ enum fc_err fc_backup_set_store_aside(struct fc_cli *cli)
 
 static enum fc_err replace_store(struct fc_cli *cli, const char *staged, const char *store)
 {
-    const enum fc_err err = fc_backup_set_store_aside(cli);
+    const enum fc_err err = fc_backup_rename_old_store(cli);
     if (err != FC_OK)
         return err;
     if (rename(staged, store) != 0)

@@ -1,4 +1,4 @@
-/* `fedcat repair`: finds out what is wrong with a node, and calls the procedures that mend it. */
+/* `fedcat repair`: finds out what is wrong with a node, and calls the procedures that fix it. */
 #include "node/cmd/node/repair/internal.h"
 
 #include <unistd.h>
@@ -143,10 +143,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_repair = {
     .name = "repair",
     .args = "[BACKUP | URL]",
-    .summary = "Find out what is wrong with this node, and mend it",
+    .summary = "Find out what is wrong with this node, and fix it",
     .help =
         "Says what is wrong, what it would do and what would be lost, and asks before each "
-        "step. It mends a damaged or lost database, a rollback to a snapshot, paused signing, "
+        "step. It repairs a damaged or lost database, a rollback to a snapshot, paused signing, "
         "and lost or stolen keys. On a new machine, name a backup or a member's URL, and add "
         "--recovery. On a standby, --recovery moves publishing there. A stopped node is started "
         "for as long as the command runs. The command can be interrupted and repeated. The exit "

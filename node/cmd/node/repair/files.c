@@ -19,7 +19,7 @@ extern const struct fc_command fc_command_erase, fc_command_verify;
 
 /* -- bootstrap.json ---------------------------------------------------------------------------- */
 
-static enum fc_exit set_bootstrap_file_aside(struct fc_cli *cli)
+static enum fc_exit rename_bootstrap_file(struct fc_cli *cli)
 {
     char *from = fc_home_path(&cli->home, "bootstrap.json");
     char *to = fc_home_path(&cli->home, "bootstrap.json.damaged");
@@ -46,7 +46,7 @@ enum fc_exit fc_repair_bootstrap_file(struct fc_repair *repair)
                        "its list of first peers. The node still dials the members that it knows");
     enum fc_exit status = FC_EXIT_PARTLY;
     if (fc_repair_agrees(repair))
-        status = set_bootstrap_file_aside(repair->cli);
+        status = rename_bootstrap_file(repair->cli);
     fc_finding_end(repair, &finding, status == FC_EXIT_OK);
     return repair->is_dry_run ? FC_EXIT_OK : status;
 }
@@ -83,7 +83,7 @@ static enum fc_exit create_empty_store(const struct fc_repair *repair)
     struct fc_bootfile file;
     enum fc_err err = FC_OK;
     if (fc_home_has(&cli->home, "store/data.mdb"))
-        err = fc_backup_set_store_aside(cli);
+        err = fc_backup_rename_old_store(cli);
     if (err == FC_OK)
         err = fc_home_create(&cli->home);
     if (err != FC_OK)

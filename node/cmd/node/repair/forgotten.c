@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "node/control/cli/history_item.h"
 #include "node/control/render/record_text.h"
 #include "node/state/access/grant.h"
 #include "node/state/home/feed_skip.h"
@@ -25,21 +26,15 @@ typedef void visit_head(void *ctx, const struct fc_head *head, struct fc_ops *op
 static enum fc_err read_head(struct fc_unpack *in, visit_head *visit, void *ctx,
                              fc_version *version)
 {
-    struct fc_record record;
-    struct fc_head head;
+    struct fc_history_item item;
     struct fc_ops ops;
-    fc_unpack_array(in, 2, 2);
-    const struct fc_span head_record = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
-    const struct fc_span op_bytes = fc_unpack_bin(in, FC_OPS_BYTES_MAX);
-    enum fc_err err = in->err == FC_OK ? fc_record_parse(head_record, &record) : in->err;
-    if (err == FC_OK)
-        err = fc_head_parse(&record, &head);
-    if (err == FC_OK && op_bytes.len > 0)
-        err = fc_ops_init(&ops, op_bytes);
+    enum fc_err err = fc_history_item_read(in, &item);
+    if (err == FC_OK && item.ops.len > 0)
+        err = fc_ops_init(&ops, item.ops);
     if (err != FC_OK)
         return err;
-    *version = head.version;
-    visit(ctx, &head, op_bytes.len > 0 ? &ops : NULL);
+    *version = item.head.version;
+    visit(ctx, &item.head, item.ops.len > 0 ? &ops : NULL);
     return FC_OK;
 }
 

@@ -275,14 +275,15 @@ static void replace_chosen_keys(struct replacement *replacement)
     const struct fc_owners *owners = &replacement->owners;
     struct fc_finding finding;
     enum fc_exit status = FC_EXIT_OK;
-    bool mends_all_out_of_step = true;
+    bool covers_all_out_of_step = true;
     size_t out_of_step = 0;
     for (size_t i = 0; i < replacement->feeds.count; i++) {
         const struct fc_own_feed *feed = &replacement->feeds.list[i];
         if (feed->need != FC_FEED_NEEDS_SKIP)
             continue;
         out_of_step++;
-        mends_all_out_of_step = mends_all_out_of_step && fc_owners_find(owners, &feed->participant);
+        covers_all_out_of_step =
+            covers_all_out_of_step && fc_owners_find(owners, &feed->participant);
     }
 
     fc_finding_begin(&finding, FC_REPAIR_NEW_KEY, "%zu %s a new key", owners->count,
@@ -297,7 +298,7 @@ static void replace_chosen_keys(struct replacement *replacement)
         status == FC_EXIT_OK && fc_repair_agrees(repair) && take_over(replacement) == FC_EXIT_OK;
     fc_finding_end(repair, &finding, is_repaired);
     /* The new keys have settled the finding that the previous step had to leave. */
-    if (is_repaired && out_of_step > 0 && mends_all_out_of_step && !repair->options->stolen)
+    if (is_repaired && out_of_step > 0 && covers_all_out_of_step && !repair->options->stolen)
         repair->left--;
 }
 
