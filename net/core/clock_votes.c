@@ -6,12 +6,14 @@
 #include "net/session/cursor.h"
 #include "net/session/heard.h"
 
+/* The votes while they are being collected. */
 struct ballot {
     struct fc_core *core;
     const struct fc_clock_poll *poll;
     int64_t own_offset_ms;
     struct fc_clock_vote *votes; /* with room for all sessions, the witnesses and this node */
-    uint32_t count, awaited, silent;
+    uint32_t count;
+    uint32_t awaited, silent; /* as in struct fc_clock_votes */
 };
 
 static uint64_t later_of(uint64_t a_ms, uint64_t b_ms)
@@ -39,7 +41,7 @@ static uint64_t latest_signed_ms(struct fc_replica *replica, const struct fc_nod
     return time_ms;
 }
 
-static bool is_nearer(const struct ballot *ballot, int64_t a_ms, int64_t b_ms)
+static bool is_nearer_to_own_clock(const struct ballot *ballot, int64_t a_ms, int64_t b_ms)
 {
     return llabs(a_ms - ballot->own_offset_ms) < llabs(b_ms - ballot->own_offset_ms);
 }
@@ -55,11 +57,11 @@ static struct fc_clock_vote *find_vote(struct ballot *ballot, const struct fc_ha
 static void add_vote(struct ballot *ballot, const struct fc_node *node, int64_t offset_ms)
 {
     const struct fc_clock_vote vote = {node->participant, node->key, offset_ms};
-    struct fc_clock_vote *earlier = find_vote(ballot, &node->participant);
-    if (!earlier || ballot->poll->asks_own_nodes)
+    struct fc_clock_vote *existing = find_vote(ballot, &node->participant);
+    if (!existing || ballot->poll->asks_own_nodes)
         ballot->votes[ballot->count++] = vote;
-    else if (is_nearer(ballot, offset_ms, earlier->offset_ms))
-        *earlier = vote;
+    else if (is_nearer_to_own_clock(ballot, offset_ms, existing->offset_ms))
+        *existing = vote;
 }
 
 /* For a peer without CLOCK. The checkpoint that it had when this node caught up may be of any age,
@@ -77,7 +79,10 @@ static void watch_checkpoints(struct ballot *ballot, struct fc_session *session,
     clock->watches_checkpoints = true;
 }
 
-static void count_signatures(struct ballot *ballot, const struct fc_node *node)
+/* For a peer without CLOCK that has sent no new checkpoint yet. Its latest signature votes against
+ * this clock if it is dated well ahead, and for this clock if it is recent. An old one casts no
+ * vote. */
+static void vote_by_signatures(struct ballot *ballot, const struct fc_node *node)
 {
     const struct fc_clock_poll *poll = ballot->poll;
     struct fc_replica *replica = ballot->core->config.replica;
@@ -92,13 +97,15 @@ static void count_signatures(struct ballot *ballot, const struct fc_node *node)
         ballot->silent++;
 }
 
-static void ask_peers(struct ballot *ballot)
+static void collect_peer_votes(struct ballot *ballot)
 {
     struct fc_core *core = ballot->core;
     const struct fc_hash own_operator = fc_heard_own_operator(core);
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];
         struct fc_node node;
+        /* Only a member's open session votes. A poll asks either this operator's own nodes or those
+         * of the others, never both. */
         if (fc_session_of(core, &session->key) != session ||
             fc_ledger_node(fc_replica_ledger(core->config.replica), &session->key, &node) !=
                 FC_OK ||
@@ -114,14 +121,15 @@ static void ask_peers(struct ballot *ballot)
         if (session->clock.is_known)
             add_vote(ballot, &node, session->clock.offset_ms);
         else if (uses_signatures)
-            count_signatures(ballot, &node);
+            vote_by_signatures(ballot, &node);
         else
             ballot->awaited++;
     }
 }
 
-/* What an operator says on a link of its own takes precedence. */
-static void ask_witnesses(struct ballot *ballot)
+/* Call it after collect_peer_votes, because what an operator says on a direct link takes
+ * precedence. */
+static void collect_witness_votes(struct ballot *ballot)
 {
     for (size_t i = 0; i < FC_CLOCK_WITNESSES; i++) {
         const struct fc_clock_witness *witness = &ballot->core->heard.witnesses[i];
@@ -132,7 +140,7 @@ static void ask_witnesses(struct ballot *ballot)
     }
 }
 
-static int compare_times(const void *a, const void *b)
+static int compare_offsets(const void *a, const void *b)
 {
     const struct fc_clock_vote *x = a, *y = b;
     return (x->offset_ms > y->offset_ms) - (x->offset_ms < y->offset_ms);
@@ -141,10 +149,10 @@ static int compare_times(const void *a, const void *b)
 /* There must be at least one vote. */
 static int64_t median_offset_ms(struct ballot *ballot)
 {
-    qsort(ballot->votes, ballot->count, sizeof *ballot->votes, compare_times);
+    qsort(ballot->votes, ballot->count, sizeof *ballot->votes, compare_offsets);
     const int64_t lower_ms = ballot->votes[(ballot->count - 1) / 2].offset_ms;
     const int64_t upper_ms = ballot->votes[ballot->count / 2].offset_ms;
-    return is_nearer(ballot, upper_ms, lower_ms) ? upper_ms : lower_ms;
+    return is_nearer_to_own_clock(ballot, upper_ms, lower_ms) ? upper_ms : lower_ms;
 }
 
 void fc_clock_votes_count(struct fc_core *core, const struct fc_clock_poll *poll,
@@ -158,8 +166,8 @@ void fc_clock_votes_count(struct fc_core *core, const struct fc_clock_poll *poll
     *out = (struct fc_clock_votes){0};
     if (!ballot.votes)
         return;
-    ask_peers(&ballot);
-    ask_witnesses(&ballot);
+    collect_peer_votes(&ballot);
+    collect_witness_votes(&ballot);
 
     out->awaited = ballot.awaited;
     out->silent = ballot.silent;

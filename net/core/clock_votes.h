@@ -1,9 +1,12 @@
 /* Compares this node's clock with those of the other operators that it hears.
  *
- * Each has one vote: the time of its node that is nearest to this clock. That is what the node's
- * last CLOCK message said. A peer of release 0.5 or earlier sends none. It agrees if it has signed
- * recently, and its next checkpoint stands in for the message. A new checkpoint that came through
- * other nodes can vote for this clock, but never against it. */
+ * Each operator has one vote. If several of its nodes tell their time, the time that is nearest to
+ * this clock counts. A vote comes from one of three sources:
+ * - A peer's last CLOCK message.
+ * - The signatures of a peer of release 0.5 or earlier, which sends no CLOCK. It agrees if it has
+ *   signed recently, and its next checkpoint stands in for the message.
+ * - A "witness": an operator whose new checkpoint came through other nodes. It can vote for this
+ *   clock, but never against it. */
 #ifndef FC_NET_CORE_CLOCK_VOTES_H
 #define FC_NET_CORE_CLOCK_VOTES_H
 
@@ -38,12 +41,13 @@ struct fc_clock_poll {
     bool asks_own_nodes;
 };
 
-/* Without memory, nobody votes. */
+/* If memory runs out, the result has no votes. */
 void fc_clock_votes_count(struct fc_core *core, const struct fc_clock_poll *poll,
                           struct fc_clock_votes *out);
 
 /* Whether the peer's time is later than this node's by more than FC_SKEW_MS. Its future-dated heads
- * may then be honest ones. Call it within a step. */
+ * may then be honest ones. Also true if its first CLOCK has yet to arrive, or if it sends none and
+ * the ledger does not know it. Call it within a step of the core, whose clocks it reads. */
 bool fc_clock_peer_is_ahead(struct fc_core *core, const struct fc_session *session);
 
 #endif

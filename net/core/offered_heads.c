@@ -3,17 +3,17 @@
 #include "net/exchange/forks.h"
 #include "net/session/pending.h"
 
-/* Heads of other incarnations were signed with other keys. */
-static bool is_later_head(const struct fc_core *core, const struct fc_pending *head)
+/* Only a head of the current incarnation counts, because the others were signed with other keys. */
+static bool is_later_than_stored(const struct fc_core *core, const struct fc_pending *offered)
 {
     struct fc_replica *replica = core->config.replica;
     struct fc_participant owner;
-    struct fc_feed feed;
-    if (fc_ledger_participant(fc_replica_ledger(replica), &head->participant, &owner) != FC_OK ||
-        fc_version_incarnation(head->version) != owner.certificate->certificate.incarnation)
+    struct fc_feed stored;
+    if (fc_ledger_participant(fc_replica_ledger(replica), &offered->participant, &owner) != FC_OK ||
+        fc_version_incarnation(offered->version) != owner.certificate->certificate.incarnation)
         return false;
-    return fc_replica_feed_kept(replica, &head->participant, &feed) != FC_OK ||
-           feed.version < head->version;
+    return fc_replica_feed_kept(replica, &offered->participant, &stored) != FC_OK ||
+           stored.version < offered->version;
 }
 
 enum fc_err fc_offered_heads_check(const struct fc_core *core, const struct fc_hash *participant)
@@ -27,7 +27,7 @@ enum fc_err fc_offered_heads_check(const struct fc_core *core, const struct fc_h
             /* Only these two kinds have had their signature verified. */
             const bool is_verified = pending->wait == FC_WAIT_LOAD || pending->wait == FC_WAIT_TIME;
             if (is_verified && fc_hash_eq(&pending->participant, participant) &&
-                is_later_head(core, pending))
+                is_later_than_stored(core, pending))
                 return pending->wait == FC_WAIT_TIME ? FC_E_FUTURE : FC_E_AGAIN;
         }
     }

@@ -1,5 +1,5 @@
 /* Keeps the compressed blocks of large versions, so that a hub compresses each only once however
- * many peers fetch it.
+ * many peers fetch it. store/core/replica/large_version.h defines both terms.
  *
  * The blocks are copies of documents, and must not be served once those have been replaced or
  * withdrawn. A block is therefore found only under the head that its feed had when it was read, and
@@ -33,10 +33,12 @@ void fc_packed_block_finish(struct fc_packed_block *block);
 const struct fc_packed_block *fc_block_cache_find(struct fc_core *core,
                                                   const struct fc_block_id *id);
 
-/* Stores a copy of the block, and evicts the oldest to make room. Does nothing without memory. */
+/* Stores a copy of the block, and evicts the oldest to make room. If memory runs out, the block is
+ * not stored. */
 void fc_block_cache_add(struct fc_core *core, const struct fc_block_id *id,
                         const struct fc_packed_block *block);
 
+/* Frees a feed's blocks. Call it when the feed gets a new head, under which they are not found. */
 void fc_block_cache_drop_feed(struct fc_core *core, const struct fc_hash *participant);
 
 /* Empties the cache if documents have been withdrawn since it was filled. */

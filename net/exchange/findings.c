@@ -5,7 +5,7 @@
 #include "net/session/cursor.h"
 #include "net/session/pending.h"
 
-/* While a node is catching up with its own hubs, it is no news that it lacks something. */
+/* A node that is still catching up with its own hubs lacks records through no fault of theirs. */
 static bool is_in_sync_with_a_neighbour(const struct fc_core *core)
 {
     for (uint32_t i = 0; i < core->session_count; i++)
@@ -41,10 +41,11 @@ void fc_findings_open(struct fc_core *core, struct fc_session *session)
 void fc_findings_note(struct fc_core *core, struct fc_session *session, uint64_t index,
                       const struct fc_hash *feed)
 {
-    /* What a comparison fetches has no known position, but has been waited for too. */
-    const bool was_awaited =
+    /* The node's own hubs have had the whole wait to supply a record that the audited hub held at
+     * its hello. What a comparison fetches has no known position, but has been waited for too. */
+    const bool is_overdue =
         index <= session->hello_index || session->sync.state == FC_SYNC_FETCHING;
-    if (!session->sync.may_find || session->active || !was_awaited ||
+    if (!session->sync.may_find || session->active || !is_overdue ||
         (feed && is_offered_by_a_neighbour(core, feed)))
         return;
     session->sync.may_find = false;

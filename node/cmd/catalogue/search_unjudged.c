@@ -10,22 +10,26 @@
 enum { NAME_COLUMNS = 60 };
 
 /* Returns NULL for a text that is empty or invalid. */
-static struct fc_json_value *parse(struct fc_span text)
+static struct fc_json_value *parse_json(struct fc_span text)
 {
     struct fc_json_value *value = NULL;
-    return text.len > 0 && fc_json_parse(text, &value, NULL) == FC_OK ? value : NULL;
+    if (text.len == 0 || fc_json_parse(text, &value, NULL) != FC_OK)
+        return NULL;
+    return value;
 }
 
-static const char *text_of(const struct fc_json_value *object, const char *name)
+static const char *text_or_empty(const struct fc_json_value *object, const char *name)
 {
     const char *text = fc_json_get_text(object, name);
     return text ? text : "";
 }
 
-/* Prints what the entries do not state, to follow "state". */
+/* Prints the fact that a filter tests, as the end of "3 more do not state ...". */
 static void print_fact(const char *filter)
 {
-    static const char *const facts[][2] = {
+    static const struct {
+        const char *filter, *text;
+    } facts[] = {
         {"arch", "their architecture"},
         {"monthly", "a monthly cost"},
         {"near", "a town"},
@@ -35,8 +39,8 @@ static void print_fact(const char *filter)
         {"jurisdiction-only", "all the law that they are under"},
     };
     for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++) {
-        if (strcmp(filter, facts[i][0]) == 0) {
-            (void)fputs(facts[i][1], stdout);
+        if (strcmp(filter, facts[i].filter) == 0) {
+            (void)fputs(facts[i].text, stdout);
             return;
         }
     }
@@ -47,19 +51,17 @@ static void print_fact(const char *filter)
     printf("\"%s\"", label);
 }
 
-static void print_unstated(const struct fc_json_value *row)
+static void print_left_out(const char *filter, int64_t count)
 {
-    const char *filter = text_of(row, "filter");
-    const int64_t included = fc_json_as_int(fc_json_get(row, "included"));
-    const int64_t count = included + fc_json_as_int(fc_json_get(row, "left_out"));
-    const char *verb = count == 1 ? "does" : "do";
-    if (included == 0) {
-        printf("%" PRId64 " more %s not state ", count, verb);
-        print_fact(filter);
-        printf("; add unstated:%s to list %s\n", filter, count == 1 ? "it" : "them");
-        return;
-    }
-    printf("%" PRId64 " of the matches %s not state ", count, verb);
+    printf("%" PRId64 " more %s not state ", count, count == 1 ? "does" : "do");
+    print_fact(filter);
+    printf("; add unstated:%s to list %s\n", filter, count == 1 ? "it" : "them");
+}
+
+/* An entry that does not state a fact passes the negated filter. */
+static void print_included(const char *filter, int64_t count)
+{
+    printf("%" PRId64 " of the matches %s not state ", count, count == 1 ? "does" : "do");
     print_fact(filter);
     printf(", and so %s -%s:", count == 1 ? "passes" : "pass", filter);
     if (strcmp(filter, "hosting") == 0 || strcmp(filter, "jurisdiction") == 0)
@@ -67,9 +69,20 @@ static void print_unstated(const struct fc_json_value *row)
     putchar('\n');
 }
 
+static void print_unstated(const struct fc_json_value *row)
+{
+    const char *filter = text_or_empty(row, "filter");
+    const int64_t included = fc_json_as_int(fc_json_get(row, "included"));
+    const int64_t left_out = fc_json_as_int(fc_json_get(row, "left_out"));
+    if (included == 0)
+        print_left_out(filter, left_out);
+    else
+        print_included(filter, included + left_out);
+}
+
 void fc_search_print_unjudged(const struct fc_cli *cli, struct fc_span unjudged)
 {
-    struct fc_json_value *value = parse(unjudged);
+    struct fc_json_value *value = parse_json(unjudged);
     const struct fc_json_value *rows = fc_json_get(value, "unstated");
     for (size_t i = 0; i < fc_json_count(rows); i++)
         print_unstated(fc_json_at(rows, i));
@@ -80,43 +93,48 @@ void fc_search_print_unjudged(const struct fc_cli *cli, struct fc_span unjudged)
 }
 
 void fc_search_copy_unjudged(struct fc_json *json, struct fc_span unjudged,
-                             const struct fc_query_fault *parsed)
+                             const struct fc_query_fault *parser_note)
 {
-    struct fc_json_value *value = parse(unjudged);
-    struct fc_query_fault found = {0};
-    (void)snprintf(found.text, sizeof found.text, "%s", text_of(value, "note"));
-    const bool shows_parsed = fc_query_note_to_show(parsed, &found) == parsed;
+    struct fc_json_value *value = parse_json(unjudged);
+    struct fc_query_fault search_note = {0};
+    (void)snprintf(search_note.text, sizeof search_note.text, "%s", text_or_empty(value, "note"));
+    const bool shows_parser_note = fc_query_note_to_show(parser_note, &search_note) == parser_note;
     struct fc_buf text = {0};
     const struct fc_json_value *member;
     const char *name;
     for (void *cursor = NULL; (name = fc_json_next(value, &cursor, &member));) {
+        /* A note consists of "note", "note_code", "note_at" and so on. */
+        const bool is_part_of_note = strncmp(name, "note", strlen("note")) == 0;
+        if (is_part_of_note && shows_parser_note)
+            continue;
         fc_buf_clear(&text);
-        const bool is_of_note = strncmp(name, "note", strlen("note")) == 0;
-        if (!(is_of_note && shows_parsed) && fc_json_dump(member, &text) == FC_OK)
+        if (fc_json_dump(member, &text) == FC_OK)
             fc_json_made(json, name, fc_buf_span(&text));
     }
-    if (shows_parsed)
-        fc_search_note_json(json, parsed);
+    if (shows_parser_note)
+        fc_search_note_json(json, parser_note);
     fc_buf_finish(&text);
     fc_json_free(value);
 }
 
 void fc_search_print_converted(struct fc_span monthly)
 {
-    struct fc_json_value *cost = parse(monthly);
+    struct fc_json_value *cost = parse_json(monthly);
     const struct fc_json_value *converted = fc_json_get(cost, "converted");
     if (converted) {
         printf("  about %.2f %s a month (%.2f %s, rate %g of %s",
-               fc_json_as_real(fc_json_get(converted, "amount")), text_of(converted, "currency"),
-               fc_json_as_real(fc_json_get(cost, "amount")), text_of(cost, "currency"),
-               fc_json_as_real(fc_json_get(converted, "rate")), text_of(converted, "date"));
+               fc_json_as_real(fc_json_get(converted, "amount")),
+               text_or_empty(converted, "currency"), fc_json_as_real(fc_json_get(cost, "amount")),
+               text_or_empty(cost, "currency"), fc_json_as_real(fc_json_get(converted, "rate")),
+               text_or_empty(converted, "date"));
         if (fc_json_get_text(converted, "sender")) {
             (void)fputs(", ", stdout);
-            fc_terminal_put(stdout, fc_span_str(text_of(converted, "sender")), NAME_COLUMNS, false);
+            fc_terminal_put(stdout, fc_span_str(text_or_empty(converted, "sender")), NAME_COLUMNS,
+                            false);
         }
         (void)fputs(", signed by ", stdout);
-        fc_terminal_put(stdout, fc_span_str(text_of(converted, "participant_name")), NAME_COLUMNS,
-                        false);
+        fc_terminal_put(stdout, fc_span_str(text_or_empty(converted, "participant_name")),
+                        NAME_COLUMNS, false);
         puts(")");
     }
     fc_json_free(cost);

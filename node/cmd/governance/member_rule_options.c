@@ -4,6 +4,16 @@
 #include "store/util/text.h"
 
 enum { DAY_MS = 24 * 60 * 60 * 1000, DEFAULT_MAX_AGE_DAYS = 14 };
+enum { QUOTED_VALUE_BYTES_MAX = 100 }; /* in an error message */
+
+/* An "@" in the authority would bring a user name, and perhaps a password. */
+static bool is_public_url(const char *text)
+{
+    const struct fc_span url = fc_span_str(text);
+    return fc_url_is_web(url) && !strchr(text, ' ') &&
+           fc_text_valid(url, 1, FC_MIRROR_URL_BYTES_MAX) &&
+           !fc_span_contains(fc_url_split(url).authority, "@");
+}
 
 static void check_mirror(const struct fc_member_rule_edit *edit, struct argp_state *state)
 {
@@ -17,9 +27,7 @@ static void check_mirror(const struct fc_member_rule_edit *edit, struct argp_sta
     else if (!fc_text_valid(fc_span_str(common->name), 1, FC_ISSUER_NAME_BYTES_MAX))
         argp_error(state, "give a --name of 1 to %d bytes, without control characters",
                    FC_ISSUER_NAME_BYTES_MAX);
-    else if (!fc_url_is_web(fc_span_str(edit->url)) || strchr(edit->url, ' ') ||
-             !fc_text_valid(fc_span_str(edit->url), 1, FC_MIRROR_URL_BYTES_MAX) ||
-             fc_span_contains(fc_url_split(fc_span_str(edit->url)).authority, "@"))
+    else if (!is_public_url(edit->url))
         argp_error(state, "--url must be the register's public address, starting with https://");
     else if (edit->max_age_ms % DAY_MS != 0 || edit->max_age_ms / DAY_MS > FC_LIST_MAX_AGE_DAYS_MAX)
         argp_error(state, "--max-age must be whole days up to %d, such as 14d",
@@ -30,7 +38,10 @@ void fc_member_rule_check(struct fc_member_rule_edit *edit, char *const *words, 
                           struct argp_state *state)
 {
     const bool is_mirror = edit->kind == FC_SECTION_MIRRORS;
-    const char *const actions[] = {is_mirror ? "add" : "set", "remove", "list", NULL};
+    const char *const actions[] = {[FC_ISSUER_ADD] = is_mirror ? "add" : "set",
+                                   [FC_ISSUER_REMOVE] = "remove",
+                                   [FC_ISSUER_LIST] = "list",
+                                   NULL};
     const char *noun = is_mirror ? "mirror" : "identity";
     struct fc_issuer_edit *common = edit->common;
     fc_cli_check_subcommand(state, count > 0 ? words[0] : NULL, actions);
@@ -54,9 +65,9 @@ static enum fc_exit write_mirror(struct fc_cli *cli, const struct fc_member_rule
 {
     struct fc_mirror mirror = {.issuer = {.name = edit->common->name, .id = fc_hex_of(member)},
                                .url = edit->url,
-                               .max_age_days = edit->max_age_ms > 0
-                                                   ? (uint32_t)(edit->max_age_ms / DAY_MS)
-                                                   : DEFAULT_MAX_AGE_DAYS};
+                               .max_age_days = DEFAULT_MAX_AGE_DAYS};
+    if (edit->max_age_ms > 0)
+        mirror.max_age_days = (uint32_t)(edit->max_age_ms / DAY_MS);
     const enum fc_exit status =
         fc_issuer_edit_read_schemes(edit->common, cli, true, &mirror.issuer);
     if (status == FC_EXIT_OK)
@@ -64,21 +75,24 @@ static enum fc_exit write_mirror(struct fc_cli *cli, const struct fc_member_rule
     return status;
 }
 
-struct typed_values {
+/* What was given with one of --number, --domain and --did. */
+struct identity_option {
     enum fc_identity_kind kind;
     const char *const *texts;
     uint32_t count;
-    const char *option, *advice;
+    const char *name;   /* without the dashes */
+    const char *advice; /* for an invalid value */
 };
 
-static enum fc_exit add_value(struct fc_cli *cli, const struct typed_values *typed,
+static enum fc_exit add_value(struct fc_cli *cli, const struct identity_option *option,
                               struct fc_span text, struct fc_arena *arena,
                               struct fc_identity_values *values)
 {
     char value[FC_IDENTITY_VALUE_BYTES];
-    if (!fc_identity_normalise(typed->kind, text, value)) {
-        fc_cli_warn(cli, "invalid --%s \"%.*s\": %s", typed->option, (int)fc_utf8_fit(text, 100),
-                    (const char *)text.data, typed->advice);
+    if (!fc_identity_normalise(option->kind, text, value)) {
+        fc_cli_warn(cli, "invalid --%s \"%.*s\": %s", option->name,
+                    (int)fc_utf8_fit(text, QUOTED_VALUE_BYTES_MAX), (const char *)text.data,
+                    option->advice);
         return FC_EXIT_USAGE;
     }
     for (uint32_t i = 0; i < values->count; i++)
@@ -86,18 +100,36 @@ static enum fc_exit add_value(struct fc_cli *cli, const struct typed_values *typ
             return FC_EXIT_OK;
     if (values->count == FC_IDENTITY_VALUES_MAX) {
         fc_cli_warn(cli, "a member has at most %d values of --%s", FC_IDENTITY_VALUES_MAX,
-                    typed->option);
+                    option->name);
         return FC_EXIT_USAGE;
     }
     const char *copy = fc_arena_copy(arena, fc_span_str(value));
     values->items[values->count++] = copy;
-    return copy ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "--%s", typed->option);
+    if (!copy)
+        return fc_cli_fail(cli, FC_E_NOMEM, "--%s", option->name);
+    return FC_EXIT_OK;
+}
+
+/* Each use of the option may list several values, with commas. */
+static enum fc_exit add_values(struct fc_cli *cli, const struct identity_option *option,
+                               struct fc_arena *arena, struct fc_identity_values *values)
+{
+    for (uint32_t i = 0; i < option->count; i++) {
+        struct fc_span rest = fc_span_str(option->texts[i]);
+        do {
+            const enum fc_exit status =
+                add_value(cli, option, fc_span_take(&rest, ','), arena, values);
+            if (status != FC_EXIT_OK)
+                return status;
+        } while (fc_ascii_trim(rest).len > 0);
+    }
+    return FC_EXIT_OK;
 }
 
 static enum fc_exit write_identity(struct fc_cli *cli, const struct fc_member_rule_edit *edit,
                                    const struct fc_hash *member, struct fc_buf *out)
 {
-    const struct typed_values all[] = {
+    const struct identity_option options[] = {
         {FC_IDENTITY_NUMBER, edit->numbers, edit->number_count, "number",
          "begin it with vat:, lei:, siren: or uei:, as in vat:FR12345678901"},
         {FC_IDENTITY_DOMAIN, edit->domains, edit->domain_count, "domain",
@@ -107,15 +139,8 @@ static enum fc_exit write_identity(struct fc_cli *cli, const struct fc_member_ru
     struct fc_member_identity identity = {.participant = *member};
     struct fc_arena arena = {0};
     enum fc_exit status = FC_EXIT_OK;
-    for (const struct typed_values *typed = all; typed < all + FC_IDENTITY_KINDS; typed++) {
-        for (uint32_t i = 0; i < typed->count && status == FC_EXIT_OK; i++) {
-            struct fc_span rest = fc_span_str(typed->texts[i]);
-            do
-                status = add_value(cli, typed, fc_span_take(&rest, ','), &arena,
-                                   &identity.values[typed->kind]);
-            while (fc_ascii_trim(rest).len > 0 && status == FC_EXIT_OK);
-        }
-    }
+    for (size_t i = 0; i < FC_IDENTITY_KINDS && status == FC_EXIT_OK; i++)
+        status = add_values(cli, &options[i], &arena, &identity.values[options[i].kind]);
     if (status == FC_EXIT_OK)
         fc_member_identity_write(&identity, out);
     fc_arena_finish(&arena);
@@ -125,6 +150,7 @@ static enum fc_exit write_identity(struct fc_cli *cli, const struct fc_member_ru
 enum fc_exit fc_member_rule_write_item(struct fc_cli *cli, const struct fc_member_rule_edit *edit,
                                        const struct fc_hash *member, struct fc_buf *out)
 {
-    return edit->kind == FC_SECTION_MIRRORS ? write_mirror(cli, edit, member, out)
-                                            : write_identity(cli, edit, member, out);
+    if (edit->kind == FC_SECTION_MIRRORS)
+        return write_mirror(cli, edit, member, out);
+    return write_identity(cli, edit, member, out);
 }

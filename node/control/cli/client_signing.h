@@ -1,12 +1,13 @@
-/* Asks a node about its signing gate. */
+/* Asks a node about its signing gate (net/core/signing_gate.h), which decides whether the node may
+ * sign by itself. */
 #ifndef FC_NODE_CONTROL_CLI_CLIENT_SIGNING_H
 #define FC_NODE_CONTROL_CLI_CLIENT_SIGNING_H
 
 #include "node/control/cli/client.h"
 #include "node/control/rpc/signing.h"
 
-/* With `confirms`, the gate is opened first. A node of release 0.5 or earlier has no gate, and
- * answers FC_E_FORMAT. */
+/* With `confirms`, the operator's confirmation opens the gate first. A node of release 0.5 or
+ * earlier has no gate, and answers FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_client_signing(struct fc_client *client, bool confirms,
                                           struct fc_signing_report *out);
 

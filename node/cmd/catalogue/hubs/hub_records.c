@@ -1,4 +1,4 @@
-/* Keeps the few records up to date that a home needs in order to sign: the charters, and the
+/* Updates the few records that a home needs in order to sign: the charters, and the
  * governors' decisions about its own participant. The home's ledger verifies each, so a hub can
  * withhold one but cannot forge it. */
 #include <stdlib.h>
@@ -7,14 +7,14 @@
 #include "node/governance/governance.h"
 #include "node/governance/identity.h"
 
-static bool find_own(const struct fc_submission *submission, const struct fc_ledger *ledger,
-                     struct fc_participant *out)
+static bool find_own_participant(const struct fc_submission *submission,
+                                 const struct fc_ledger *ledger, struct fc_participant *out)
 {
     return fc_identity_by_name(ledger, &submission->cli->home, submission->key_name, out);
 }
 
 /* Certificates are ordered by the governors' decisions (`g`), and then by recoveries (`r`). */
-static bool is_later(uint64_t g, uint64_t r, uint64_t other_g, uint64_t other_r)
+static bool is_later_certificate(uint64_t g, uint64_t r, uint64_t other_g, uint64_t other_r)
 {
     if (g != other_g)
         return g > other_g;
@@ -23,6 +23,8 @@ static bool is_later(uint64_t g, uint64_t r, uint64_t other_g, uint64_t other_r)
 
 /* -- from a hub -------------------------------------------------------------------------------- */
 
+/* `participant` is NULL if the home is not admitted. It then needs only the charters and their
+ * carry lists. */
 static bool is_needed(const struct fc_record *record, const struct fc_hash *participant)
 {
     union fc_record_any body;
@@ -39,9 +41,9 @@ static bool is_needed(const struct fc_record *record, const struct fc_hash *part
 /* A record may come before one that it depends on, so this repeats until it stores nothing new.
  * Records that the ledger refuses are skipped: a hub also lists those that are no longer in force.
  */
-static enum fc_exit store_needed(struct fc_submission *submission,
-                                 const struct fc_record_file *file,
-                                 const struct fc_hash *participant)
+static enum fc_exit store_needed_records(struct fc_submission *submission,
+                                         const struct fc_record_file *file,
+                                         const struct fc_hash *participant)
 {
     for (bool has_stored = true; has_stored;) {
         has_stored = false;
@@ -62,33 +64,36 @@ static enum fc_exit store_needed(struct fc_submission *submission,
     return FC_EXIT_OK;
 }
 
-static enum fc_exit download(struct fc_submission *submission, struct fc_hub *hub)
+static enum fc_exit download_records(struct fc_submission *submission, struct fc_hub *hub)
 {
     struct fc_record_file file = {0};
-    struct fc_ledger *theirs = NULL;
+    struct fc_ledger *hub_ledger = NULL;
     struct fc_participant own;
     enum fc_exit status = fc_member_fetch_records(hub->client, NULL, &file.bytes, NULL);
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_record_file_split(&file);
         if (err == FC_OK)
-            err = fc_governance_load(&file, &theirs);
+            err = fc_governance_load(&file, &hub_ledger);
         if (err != FC_OK)
             status = fc_cli_fail(submission->cli, err, "%s: invalid records", hub->url);
     }
     if (status == FC_EXIT_OK) {
+        /* A home that has just been admitted finds its certificate only in the hub's records. */
         const bool is_admitted =
-            find_own(submission, fc_replica_ledger(submission->replica), &own) ||
-            find_own(submission, theirs, &own);
-        status = store_needed(submission, &file, is_admitted ? &own.id : NULL);
+            find_own_participant(submission, fc_replica_ledger(submission->replica), &own) ||
+            find_own_participant(submission, hub_ledger, &own);
+        status = store_needed_records(submission, &file, is_admitted ? &own.id : NULL);
     }
-    fc_ledger_destroy(theirs);
+    fc_ledger_destroy(hub_ledger);
     fc_record_file_finish(&file);
     return status;
 }
 
 /* A hub lists its records only together with every member's changes, which is a long list. It is
- * read only if two short answers show that there is something new. */
-static enum fc_exit has_news(struct fc_submission *submission, struct fc_hub *hub, bool *out)
+ * read only if two short answers show that there is something new: the hub's charter, and the state
+ * of this home's feed there. */
+static enum fc_exit check_for_new_records(struct fc_submission *submission, struct fc_hub *hub,
+                                          bool *has_new)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(submission->replica);
     const struct fc_hash federation = fc_replica_federation(submission->replica);
@@ -110,19 +115,21 @@ static enum fc_exit has_news(struct fc_submission *submission, struct fc_hub *hu
         return FC_EXIT_REFUSED;
     }
 
-    /* A charter that came with `join` lacks its carry list, and is not in force yet. */
+    /* A charter that came with `join` lacks its carry list, and is not in force yet. So it is not
+     * enough that the ledger has the hub's charter. */
     const struct fc_held *in_force = fc_ledger_charter(ledger, &is_disputed);
-    const struct fc_held *theirs = fc_ledger_find(ledger, &charter.hash);
-    *out = !in_force || !theirs || theirs->record.type != FC_RECORD_CHARTER ||
-           theirs->charter.version > in_force->charter.version ||
-           (charter.is_disputed && !is_disputed) || !find_own(submission, ledger, &own);
-    if (*out)
+    const struct fc_held *hub_charter = fc_ledger_find(ledger, &charter.hash);
+    *has_new = !in_force || !hub_charter || hub_charter->record.type != FC_RECORD_CHARTER ||
+               hub_charter->charter.version > in_force->charter.version ||
+               (charter.is_disputed && !is_disputed) ||
+               !find_own_participant(submission, ledger, &own);
+    if (*has_new)
         return FC_EXIT_OK;
 
     status = fc_member_fetch_feed(hub->client, &own.id, &hub->feed);
-    const struct fc_certificate *held = &own.certificate->certificate;
-    *out = is_later(hub->feed.g, hub->feed.r, held->g, held->r) ||
-           (hub->feed.is_revoked && !own.revocation);
+    const struct fc_certificate *stored = &own.certificate->certificate;
+    *has_new = is_later_certificate(hub->feed.g, hub->feed.r, stored->g, stored->r) ||
+               (hub->feed.is_revoked && !own.revocation);
     return status;
 }
 
@@ -153,16 +160,16 @@ enum fc_exit fc_hub_records_exchange(struct fc_submission *submission)
 {
     enum fc_exit status = FC_EXIT_OK;
     for (uint32_t i = 0; i < submission->hub_count && status == FC_EXIT_OK; i++) {
-        bool is_news = false;
-        status = has_news(submission, &submission->hubs[i], &is_news);
-        if (status == FC_EXIT_OK && is_news)
-            status = download(submission, &submission->hubs[i]);
+        bool has_new_records = false;
+        status = check_for_new_records(submission, &submission->hubs[i], &has_new_records);
+        if (status == FC_EXIT_OK && has_new_records)
+            status = download_records(submission, &submission->hubs[i]);
     }
     if (status != FC_EXIT_OK)
         return status;
 
     struct fc_participant own;
-    if (!find_own(submission, fc_replica_ledger(submission->replica), &own)) {
+    if (!find_own_participant(submission, fc_replica_ledger(submission->replica), &own)) {
         fc_cli_warn(submission->cli,
                     "no certificate in force names this home's keys. If you have applied with "
                     "fedcat join, repeat this command when the governors have signed");
@@ -170,6 +177,7 @@ enum fc_exit fc_hub_records_exchange(struct fc_submission *submission)
     }
     submission->participant = own.id;
     const struct fc_certificate *current = &own.certificate->certificate;
+    /* `r` is 0 unless the certificate is a recovery. */
     for (uint32_t i = 0; current->r != 0 && i < submission->hub_count && status == FC_EXIT_OK; i++)
         status = upload_recoveries(submission, &submission->hubs[i], current);
     return status;

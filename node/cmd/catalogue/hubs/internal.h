@@ -29,7 +29,7 @@ struct fc_submission {
 /* -- hub_records.c ----------------------------------------------------------------------------- */
 
 /* Stores the charters, and the decisions about this home's participant, that a hub has and the home
- * lacks. Gives the hubs any certificate that they lack. Fails if the home is not admitted. */
+ * lacks. Gives the hubs any recovery that they lack. Fails if the home is not admitted. */
 enum fc_exit fc_hub_records_exchange(struct fc_submission *submission);
 
 /* -- hub_versions.c ---------------------------------------------------------------------------- */

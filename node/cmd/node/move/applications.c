@@ -15,8 +15,11 @@
 #include "store/core/ledger/cut_off.h"
 #include "store/util/append.h"
 
-static const char file_name[] = "application.fcr";
+enum { KEY_NAME_ID_BYTES = 8 }; /* of a participant's id, when its key is named after that */
 
+static const char application_file[] = "application.fcr";
+
+/* The state of one call of fc_move_apply. */
 struct applying {
     struct fc_move *move;
     struct fc_cli *cli;
@@ -24,7 +27,7 @@ struct applying {
     struct fc_config *config;
     struct fc_ledger *ledger;    /* the new federation's; NULL while the home has none */
     struct fc_record_file saved; /* the file as this run found it */
-    struct fc_buf next;          /* its next contents */
+    struct fc_buf new_contents;  /* what this run will write to it */
     /* The owner who is to run the new node, or NULL if somebody does so already. */
     const struct fc_owner *new_operator;
 };
@@ -36,7 +39,7 @@ struct pair {
     struct fc_span continuation;
 };
 
-static bool pair_at(const struct fc_record_file *file, size_t index, struct pair *pair)
+static bool parse_pair_at(const struct fc_record_file *file, size_t index, struct pair *pair)
 {
     pair->record = &file->records[index];
     pair->continuation = fc_pair_continuation_in(file, index);
@@ -49,7 +52,7 @@ static bool find_pair(const struct fc_record_file *file, const struct fc_hash *p
                       struct pair *pair)
 {
     for (size_t i = 0; i < file->count; i++)
-        if (pair_at(file, i, pair) && fc_hash_eq(&pair->certificate.participant, participant))
+        if (parse_pair_at(file, i, pair) && fc_hash_eq(&pair->certificate.participant, participant))
             return true;
     return false;
 }
@@ -62,19 +65,19 @@ static bool is_member(const struct fc_ledger *ledger, const struct fc_hash *part
 
 /* -- the new home ------------------------------------------------------------------------------ */
 
-static enum fc_exit read_saved(struct applying *applying)
+static enum fc_exit read_saved_pairs(struct applying *applying)
 {
     struct fc_record_file *saved = &applying->saved;
-    enum fc_err err =
-        fc_home_read(&applying->cli->home, file_name, FC_RECORD_FILE_BYTES_MAX, &saved->bytes);
+    enum fc_err err = fc_home_read(&applying->cli->home, application_file, FC_RECORD_FILE_BYTES_MAX,
+                                   &saved->bytes);
     if (err == FC_OK)
         err = fc_record_file_split(saved);
     if (err == FC_OK || err == FC_E_MISSING)
         return FC_EXIT_OK;
-    return fc_cli_fail(applying->cli, err, "%s/%s", applying->cli->home.path, file_name);
+    return fc_cli_fail(applying->cli, err, "%s/%s", applying->cli->home.path, application_file);
 }
 
-static bool is_members_node(const struct applying *applying)
+static bool home_is_member_node(const struct applying *applying)
 {
     const struct fc_home *home = &applying->cli->home;
     const struct fc_key node_key = fc_identity_key(home, "node", "");
@@ -88,7 +91,7 @@ static enum fc_exit choose_operator(struct applying *applying, const struct fc_o
 {
     const struct fc_origin *origin = &applying->move->origin;
     const struct fc_home *home = &applying->cli->home;
-    if (applying->saved.count > 0 || is_members_node(applying))
+    if (applying->saved.count > 0 || home_is_member_node(applying))
         return FC_EXIT_OK;
     if (owners->count == 0) {
         fc_cli_warn(applying->cli, "give the recovery keys of those who move with --recovery");
@@ -109,6 +112,7 @@ static enum fc_exit choose_operator(struct applying *applying, const struct fc_o
     return FC_EXIT_OK;
 }
 
+/* Returns the participant's certificate in the old federation, or NULL if it has none there. */
 static const struct fc_certificate *old_certificate(const struct applying *applying,
                                                     const struct fc_hash *participant)
 {
@@ -118,6 +122,7 @@ static const struct fc_certificate *old_certificate(const struct applying *apply
     return &member.certificate->certificate;
 }
 
+/* Returns `given`. If that is NULL, returns `old` as a string, which is stored in `copy`. */
 static const char *given_or_old(const char *given, struct fc_span old,
                                 char copy[FC_TEXT_BYTES_MAX + 1])
 {
@@ -142,6 +147,7 @@ static enum fc_exit make_node(struct applying *applying, struct fc_ask *ask)
     return fc_operator_make(applying->cli, &details);
 }
 
+/* Reads the configuration and the ledger afresh. A home without a store has no ledger. */
 static enum fc_exit load_new_home(struct applying *applying)
 {
     fc_config_free(applying->config);
@@ -174,7 +180,7 @@ static const struct fc_held *newest_charter(const struct fc_ledger *ledger)
 /* The charter under which the governors sign now. `applying->ledger` has a charter in force. */
 static const struct fc_held *current_charter(const struct applying *applying)
 {
-    if (is_members_node(applying))
+    if (home_is_member_node(applying))
         return fc_ledger_charter(applying->ledger, NULL);
     return newest_charter(applying->ledger);
 }
@@ -193,9 +199,11 @@ static void choose_key_name(const struct applying *applying, const struct fc_cer
     fc_hosted_key(given_or_old(NULL, first->url, url), mover->key_name);
     if (!fc_home_name_fits(mover->key_name) ||
         fc_identity_has_key(&applying->cli->home, "feed", mover->key_name))
-        fc_hex(mover->id.b, 8, mover->key_name);
+        fc_hex(mover->id.b, KEY_NAME_ID_BYTES, mover->key_name);
 }
 
+/* The id is the hash of the first feed key and the recovery key, so both come from the mover's
+ * first certificate. Its name, country and URL come from its current one. */
 static struct fc_certificate draft_certificate(const struct applying *applying,
                                                const struct fc_mover *mover, bool runs_node)
 {
@@ -242,7 +250,8 @@ static enum fc_err append_certificate(const struct fc_certificate *certificate,
     return err;
 }
 
-/* Without the cut-off, a thief who has the first feed key could still add a node. */
+/* Appends the descriptor of the mover's node, if it runs one, and a cut-off that waits for that
+ * descriptor. Without the cut-off, a thief who has the first feed key could still add a node. */
 static enum fc_err append_descriptors(struct applying *applying,
                                       const struct fc_certificate *recovery,
                                       const struct fc_sign_key *feed_key)
@@ -257,10 +266,12 @@ static enum fc_err append_descriptors(struct applying *applying,
         fc_cut_off_make(&recovery->feed_key, runs_node ? 1 : 0, region);
     enum fc_err err = FC_OK;
     if (runs_node)
-        err = fc_descriptor_sign(applying->ledger, recovery, &node, feed_key, &applying->next);
+        err = fc_descriptor_sign(applying->ledger, recovery, &node, feed_key,
+                                 &applying->new_contents);
     if (err != FC_OK)
         return err;
-    return fc_descriptor_sign(applying->ledger, recovery, &cut_off, feed_key, &applying->next);
+    return fc_descriptor_sign(applying->ledger, recovery, &cut_off, feed_key,
+                              &applying->new_contents);
 }
 
 static enum fc_exit sign_pair(struct applying *applying, const struct fc_owner *owner,
@@ -280,9 +291,9 @@ static enum fc_exit sign_pair(struct applying *applying, const struct fc_owner *
         return status;
 
     const struct fc_certificate recovery = fc_pair_recovery(&first, &public_key);
-    enum fc_err err = append_certificate(&first, NULL, &applying->next);
+    enum fc_err err = append_certificate(&first, NULL, &applying->new_contents);
     if (err == FC_OK)
-        err = append_certificate(&recovery, &owner->recovery.sign, &applying->next);
+        err = append_certificate(&recovery, &owner->recovery.sign, &applying->new_contents);
     if (err == FC_OK)
         err = append_descriptors(applying, &recovery, &feed_key.sign);
     fc_keyfile_wipe(&feed_key);
@@ -291,12 +302,14 @@ static enum fc_exit sign_pair(struct applying *applying, const struct fc_owner *
     return FC_EXIT_OK;
 }
 
-static bool agrees(const char *given, struct fc_span applied)
+static bool matches_if_given(const char *given, struct fc_span applied)
 {
     return !given || fc_span_eq(fc_span_str(given), applied);
 }
 
-static bool is_still_good(const struct applying *applying, const struct pair *pair)
+/* A saved pair must name the current charter and have a plausible start. The operator's must also
+ * agree with any name, country or URL that was given for this run. */
+static bool is_pair_usable(const struct applying *applying, const struct pair *pair)
 {
     const struct fc_operator *details = applying->details;
     const struct fc_certificate *applied = &pair->certificate;
@@ -304,8 +317,9 @@ static bool is_still_good(const struct applying *applying, const struct pair *pa
         !fc_certificate_start_is_plausible(applied->not_before_ms, fc_clock_wall_ms()))
         return false;
     return fc_key_is_zero(&applied->node_key) ||
-           (agrees(details->name, applied->name) && agrees(details->country, applied->country) &&
-            agrees(details->url, applied->url));
+           (matches_if_given(details->name, applied->name) &&
+            matches_if_given(details->country, applied->country) &&
+            matches_if_given(details->url, applied->url));
 }
 
 /* Keeps an earlier pair, or signs it again with the same feed key if it can no longer be used. */
@@ -320,7 +334,8 @@ static enum fc_exit renew_pair(struct applying *applying, const struct pair *pai
         if (!mover)
             return fc_cli_fail(applying->cli, FC_E_NOMEM, "cannot apply");
         (void)fc_mover_find_key(&applying->cli->home, &pair->recovery.feed_key, mover->key_name);
-        const bool is_outdated = !is_member(applying->ledger, id) && !is_still_good(applying, pair);
+        const bool is_outdated =
+            !is_member(applying->ledger, id) && !is_pair_usable(applying, pair);
         if (is_outdated && owner)
             return sign_pair(applying, owner, mover, !fc_key_is_zero(&pair->certificate.node_key));
         if (is_outdated) {
@@ -328,13 +343,14 @@ static enum fc_exit renew_pair(struct applying *applying, const struct pair *pai
             mover->problem = "its application is out of date; give its key with --recovery";
         }
     }
-    fc_buf_put(&applying->next, pair->record->bytes);
-    fc_buf_put(&applying->next, pair->continuation);
+    fc_buf_put(&applying->new_contents, pair->record->bytes);
+    fc_buf_put(&applying->new_contents, pair->continuation);
     return FC_EXIT_OK;
 }
 
-/* `setup` and `join` give an operator a new id. Its old self would be a second member. */
-static bool has_joined_anew(const struct applying *applying, const struct fc_mover *mover)
+/* `setup` and `join` give an operator a new id. Its old self would be a second member.
+ * Returns true if it has warned. */
+static bool warn_if_joined_anew(const struct applying *applying, const struct fc_mover *mover)
 {
     struct fc_participant operator;
     if (!fc_identity_by_name(applying->ledger, &applying->cli->home,
@@ -352,14 +368,15 @@ static bool has_joined_anew(const struct applying *applying, const struct fc_mov
 
 static enum fc_exit add_owner(struct applying *applying, const struct fc_owner *owner)
 {
-    const size_t count = applying->move->mover_count;
+    const size_t count_before = applying->move->mover_count;
     struct fc_mover *mover = fc_mover_add(applying->move, &owner->id);
     if (!mover)
         return fc_cli_fail(applying->cli, FC_E_NOMEM, "cannot apply");
-    const bool has_applied = applying->move->mover_count == count;
+    /* The list does not grow for an owner who is in it already. */
+    const bool has_applied = applying->move->mover_count == count_before;
     if (has_applied || is_member(applying->ledger, &owner->id))
         return FC_EXIT_OK;
-    if (has_joined_anew(applying, mover))
+    if (warn_if_joined_anew(applying, mover))
         return FC_EXIT_REFUSED;
     return sign_pair(applying, owner, mover, owner == applying->new_operator);
 }
@@ -371,27 +388,28 @@ static enum fc_exit write_pairs(struct applying *applying, const struct fc_owner
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < saved->count && status == FC_EXIT_OK; i++) {
         struct pair pair;
-        if (pair_at(saved, i, &pair))
+        if (parse_pair_at(saved, i, &pair))
             status = renew_pair(applying, &pair, owners);
         else if (saved->records[i].type == FC_RECORD_APPLICATION)
-            fc_buf_put(&applying->next, saved->records[i].bytes);
+            fc_buf_put(&applying->new_contents, saved->records[i].bytes);
     }
     if (status == FC_EXIT_OK && applying->new_operator)
         status = add_owner(applying, applying->new_operator);
     for (size_t i = 0; i < owners->count && status == FC_EXIT_OK; i++)
         status = add_owner(applying, &owners->list[i]);
     if (status != FC_EXIT_OK ||
-        fc_span_eq(fc_buf_span(&applying->next), fc_buf_span(&saved->bytes)))
+        fc_span_eq(fc_buf_span(&applying->new_contents), fc_buf_span(&saved->bytes)))
         return status;
 
-    enum fc_err err = fc_buf_check(&applying->next);
+    enum fc_err err = fc_buf_check(&applying->new_contents);
     if (err == FC_OK)
-        err = fc_home_write(&applying->cli->home, file_name, fc_buf_span(&applying->next), 0644);
+        err = fc_home_write(&applying->cli->home, application_file,
+                            fc_buf_span(&applying->new_contents), 0644);
     if (err != FC_OK)
-        return fc_cli_fail(applying->cli, err, "%s/%s", applying->cli->home.path, file_name);
+        return fc_cli_fail(applying->cli, err, "%s/%s", applying->cli->home.path, application_file);
     fc_record_file_finish(&applying->saved);
     applying->saved = (struct fc_record_file){0};
-    return read_saved(applying);
+    return read_saved_pairs(applying);
 }
 
 /* -- submitting -------------------------------------------------------------------------------- */
@@ -424,7 +442,7 @@ static enum fc_exit submit_continuations(struct applying *applying)
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < applying->saved.count && err == FC_OK; i++) {
         struct pair pair;
-        if (pair_at(&applying->saved, i, &pair) &&
+        if (parse_pair_at(&applying->saved, i, &pair) &&
             !fc_ledger_find(applying->ledger, &applying->saved.records[i + 1].hash))
             err = fc_pair_keep(&cli->home, &pair.record->hash, pair.continuation);
     }
@@ -480,26 +498,28 @@ static void submit_open_pairs(struct applying *applying, struct fc_join_request 
         fc_cli_note(cli,
                     "No other node is known, so the governors sign here:\n  fedcat review %s/%s "
                     "--home %s --key KEY",
-                    cli->home.path, file_name, cli->home.path);
+                    cli->home.path, application_file, cli->home.path);
     else
         fc_cli_warn(cli, "send %s/%s to a governor, who runs fedcat review on it", cli->home.path,
-                    file_name);
+                    application_file);
 }
 
-static enum fc_exit enter(struct applying *applying, struct fc_join_request *join,
-                          struct fc_ask *ask, const struct fc_owners *owners)
+/* Creates the new home if necessary, and gets the charter that the pairs must name. */
+static enum fc_exit enter_federation(struct applying *applying, struct fc_join_request *join,
+                                     struct fc_ask *ask, const struct fc_owners *owners)
 {
     enum fc_exit status = load_new_home(applying);
     if (status == FC_EXIT_OK)
-        status = read_saved(applying);
+        status = read_saved_pairs(applying);
     if (status == FC_EXIT_OK)
         status = choose_operator(applying, owners);
     if (status == FC_EXIT_OK && applying->new_operator)
         status = make_node(applying, ask);
     else if (status == FC_EXIT_OK && fc_home_exists(&applying->cli->home))
         status = fc_operator_make(applying->cli, applying->details); /* warns of ignored options */
-    /* A pair names the charter in force, and no peer tells a node that it does not accept yet. */
-    join->updates_charters = !is_members_node(applying);
+    /* A pair must name the charter in force. Until the node is a member's, it takes later charters
+     * from the addresses, even if it has a store already. */
+    join->updates_charters = !home_is_member_node(applying);
     if (status == FC_EXIT_OK)
         status = fc_join_enter(join);
     if (status == FC_EXIT_OK)
@@ -517,7 +537,7 @@ enum fc_exit fc_move_apply(struct fc_move *move, struct fc_join_request *join, s
                            struct fc_operator *details, const struct fc_owners *owners)
 {
     struct applying applying = {.move = move, .cli = move->cli, .details = details};
-    enum fc_exit status = enter(&applying, join, ask, owners);
+    enum fc_exit status = enter_federation(&applying, join, ask, owners);
     if (status == FC_EXIT_OK)
         status = write_pairs(&applying, owners);
     if (status == FC_EXIT_OK)
@@ -527,7 +547,7 @@ enum fc_exit fc_move_apply(struct fc_move *move, struct fc_join_request *join, s
             fc_mover_check_member(&move->cli->home, applying.ledger, &move->movers[i]);
         submit_open_pairs(&applying, join);
     }
-    fc_buf_finish(&applying.next);
+    fc_buf_finish(&applying.new_contents);
     fc_record_file_finish(&applying.saved);
     fc_ledger_destroy(applying.ledger);
     fc_config_free(applying.config);

@@ -10,20 +10,24 @@
 #include "node/governance/governance.h"
 #include "node/os/terminal.h"
 
-enum { TEXT_BYTES = FC_KEY_BYTES_MAX + 1024 };
+enum {
+    TEXT_BYTES = FC_KEY_BYTES_MAX + 1024, /* an entry's key and a reason */
+    LABEL_COLUMNS = 10,
+};
 
 static const char *const state_names[] = {[FC_MOVER_APPLIED] = "applied",
                                           [FC_MOVER_BLOCKED] = "blocked",
                                           [FC_MOVER_ADMITTED] = "admitted",
                                           [FC_MOVER_MOVED] = "moved"};
 
-/* `participant` is NULL for what belongs to no mover. */
-static void name_leftover(struct fc_move *move, const struct fc_hash *participant,
-                          enum fc_move_fate fate, const char *text)
+/* Prints a line about something that is not copied, or adds it to the array "left" of --json.
+ * `participant` is NULL if it belongs to no participant. */
+static void report_leftover(struct fc_move *move, const struct fc_hash *participant,
+                            enum fc_move_fate fate, const char *text)
 {
-    const char *word = fate == FC_MOVE_WAITS ? "waits" : "stays";
+    const char *fate_name = fate == FC_MOVE_WAITS ? "waits" : "stays";
     if (!move->cli->json) {
-        printf("  %-10s", word);
+        printf("  %-*s", LABEL_COLUMNS, fate_name);
         fc_terminal_put_unwrapped(stdout, fc_span_str(text));
         putchar('\n');
         return;
@@ -31,7 +35,7 @@ static void name_leftover(struct fc_move *move, const struct fc_hash *participan
     fc_json_object(move->left, NULL);
     if (participant)
         fc_json_hash(move->left, "participant", participant);
-    fc_json_text(move->left, "fate", word);
+    fc_json_text(move->left, "fate", fate_name);
     fc_json_text(move->left, "text", text);
     fc_json_end(move->left);
 }
@@ -45,15 +49,15 @@ void fc_copy_leave(struct fc_copy *copy, enum fc_move_fate fate, const char *for
     va_end(arguments);
     copy->left_count++;
     copy->move->leaves_entries = true;
-    name_leftover(copy->move, &copy->mover->id, fate, text);
+    report_leftover(copy->move, &copy->mover->id, fate, text);
 }
 
 void fc_copy_leave_unknown_sources(struct fc_copy *copy)
 {
     copy->has_unknown_sources = true;
-    name_leftover(copy->move, &copy->mover->id, FC_MOVE_WAITS,
-                  "its sources, if it has any: it did not publish from that node. Give its own "
-                  "node's home or backup with --from");
+    report_leftover(copy->move, &copy->mover->id, FC_MOVE_WAITS,
+                    "its sources, if it has any: it did not publish from that node. Give its own "
+                    "node's home or backup with --from");
 }
 
 void fc_copy_name_absent_reader(struct fc_copy *copy, const char *group,
@@ -63,20 +67,22 @@ void fc_copy_name_absent_reader(struct fc_copy *copy, const char *group,
     char text[TEXT_BYTES];
     (void)snprintf(text, sizeof text, "%.*s (%.12s) is in the group %s, and can read once it moves",
                    (int)name.len, (const char *)name.data, fc_hex_of(member), group);
-    name_leftover(copy->move, &copy->mover->id, FC_MOVE_WAITS, text);
+    report_leftover(copy->move, &copy->mover->id, FC_MOVE_WAITS, text);
 }
 
 void fc_move_print_heading(const struct fc_move *move, const struct fc_mover *mover)
 {
-    static const char *const texts[] = {[FC_MOVER_APPLIED] = "has applied, and is not admitted yet",
-                                        [FC_MOVER_BLOCKED] = "cannot move: ",
-                                        [FC_MOVER_ADMITTED] = "is admitted",
-                                        [FC_MOVER_MOVED] =
-                                            "has moved already, and is never copied again"};
+    static const char *const state_texts[] = {
+        [FC_MOVER_APPLIED] = "has applied, and is not admitted yet",
+        [FC_MOVER_BLOCKED] = "cannot move: ",
+        [FC_MOVER_ADMITTED] = "is admitted",
+        [FC_MOVER_MOVED] = "has moved already, and is never copied again"};
     if (move->cli->json)
         return;
-    printf("%s (%.12s) %s%s\n", mover->name, fc_hex_of(&mover->id), texts[mover->state],
-           mover->state == FC_MOVER_BLOCKED ? mover->problem : "");
+    printf("%s (%.12s) %s", mover->name, fc_hex_of(&mover->id), state_texts[mover->state]);
+    if (mover->state == FC_MOVER_BLOCKED)
+        printf("%s", mover->problem);
+    putchar('\n');
     (void)fflush(stdout);
 }
 
@@ -91,8 +97,9 @@ void fc_move_print_counts(const struct fc_move *move, const struct fc_mover *mov
     const struct fc_move_counts *counts = &mover->counts;
     if (move->cli->json)
         return;
-    printf("  %-10s%" PRIu64 " %s", mover->state == FC_MOVER_APPLIED ? "will move" : "copied",
-           counts->entries, fc_cli_entries(counts->entries));
+    const char *label = mover->state == FC_MOVER_APPLIED ? "will move" : "copied";
+    printf("  %-*s%" PRIu64 " %s", LABEL_COLUMNS, label, counts->entries,
+           fc_cli_entries(counts->entries));
     print_count(counts->restricted_offers, "restricted offer");
     print_count(counts->groups, "group");
     print_count(counts->sources, "source");
@@ -107,11 +114,13 @@ static size_t count_in_state(const struct fc_move *move, enum fc_mover_state sta
 {
     size_t count = 0;
     for (size_t i = 0; i < move->mover_count; i++)
-        count += move->movers[i].state == state;
+        if (move->movers[i].state == state)
+            count++;
     return count;
 }
 
-static bool is_listed_before(const struct fc_move *move, size_t index)
+/* Whether the holder of the origin's key at `index` is a mover, or also holds an earlier key. */
+static bool is_mover_or_duplicate(const struct fc_move *move, size_t index)
 {
     const struct fc_hash *id = &move->origin.keys[index].participant;
     for (size_t i = 0; i < move->mover_count; i++)
@@ -123,15 +132,17 @@ static bool is_listed_before(const struct fc_move *move, size_t index)
     return false;
 }
 
-/* A host cannot choose other people's governors for them, so each needs its own recovery key. */
-static void name_other_participants(struct fc_move *move, const struct fc_ledger *ledger)
+/* Reports the participants whose feed keys the old node had, and who do not move. A host cannot
+ * choose other people's governors for them, so each needs its own recovery key. */
+static void report_other_participants(struct fc_move *move, const struct fc_ledger *new_ledger)
 {
     for (size_t i = 0; i < move->origin.key_count; i++) {
         const struct fc_hash *id = &move->origin.keys[i].participant;
         struct fc_message_participant old;
-        struct fc_participant here;
+        struct fc_participant new_member;
         char text[TEXT_BYTES];
-        if (is_listed_before(move, i) || fc_ledger_participant(ledger, id, &here) == FC_OK ||
+        if (is_mover_or_duplicate(move, i) ||
+            fc_ledger_participant(new_ledger, id, &new_member) == FC_OK ||
             fc_client_participant(move->origin.client, id, &old) != FC_OK)
             continue;
         const struct fc_span name = fc_record_name(move->origin.ledger, id);
@@ -140,17 +151,20 @@ static void name_other_participants(struct fc_move *move, const struct fc_ledger
                        "later",
                        (int)name.len, (const char *)name.data, old.feed.entries,
                        fc_cli_entries(old.feed.entries));
-        name_leftover(move, id, FC_MOVE_STAYS, text);
-        move->leaves_entries = move->leaves_entries || old.feed.entries > 0;
+        report_leftover(move, id, FC_MOVE_STAYS, text);
+        if (old.feed.entries > 0)
+            move->leaves_entries = true;
     }
 }
 
-static const char *issuer_problem(const struct fc_issuer *issuer, const struct fc_issuers *trusted,
-                                  const struct fc_ledger *ledger)
+/* Returns what must happen before the new federation counts the attestations of an issuer, as a
+ * clause to follow "until". Returns NULL if it counts them already. */
+static const char *unmet_condition(const struct fc_issuer *issuer, const struct fc_issuers *trusted,
+                                   const struct fc_ledger *new_ledger)
 {
     struct fc_participant member;
     if (issuer->is_participant &&
-        fc_ledger_participant(ledger, &issuer->participant, &member) != FC_OK)
+        fc_ledger_participant(new_ledger, &issuer->participant, &member) != FC_OK)
         return "it moves too, and the new governors trust it";
     for (uint32_t i = 0; i < trusted->count; i++)
         if (strcmp(trusted->items[i].id, issuer->id) == 0)
@@ -159,24 +173,24 @@ static const char *issuer_problem(const struct fc_issuer *issuer, const struct f
 }
 
 /* A list that cannot be read has no issuers, so nothing counts as trusted by mistake. */
-static void name_untrusted_issuers(struct fc_move *move, struct fc_client *client,
-                                   const struct fc_ledger *ledger)
+static void report_untrusted_issuers(struct fc_move *move, struct fc_client *client,
+                                     const struct fc_ledger *new_ledger)
 {
     struct fc_issuers old = {0}, trusted = {0};
     struct fc_error error;
     if (fc_client_issuers_in_force(move->origin.client, move->origin.ledger, &old, &error) != FC_OK)
-        name_leftover(move, NULL, FC_MOVE_STAYS,
-                      "attestations, until the new governors trust their issuers");
-    if (old.count > 0 && fc_client_issuers_in_force(client, ledger, &trusted, &error) != FC_OK)
+        report_leftover(move, NULL, FC_MOVE_STAYS,
+                        "attestations, until the new governors trust their issuers");
+    if (old.count > 0 && fc_client_issuers_in_force(client, new_ledger, &trusted, &error) != FC_OK)
         trusted.count = 0;
     for (uint32_t i = 0; i < old.count; i++) {
-        const char *problem = issuer_problem(&old.items[i], &trusted, ledger);
+        const char *condition = unmet_condition(&old.items[i], &trusted, new_ledger);
         char text[TEXT_BYTES];
-        if (!problem)
+        if (!condition)
             continue;
         (void)snprintf(text, sizeof text, "attestations by %s, until %s", old.items[i].name,
-                       problem);
-        name_leftover(move, NULL, FC_MOVE_STAYS, text);
+                       condition);
+        report_leftover(move, NULL, FC_MOVE_STAYS, text);
     }
     fc_issuers_finish(&old);
     fc_issuers_finish(&trusted);
@@ -220,7 +234,7 @@ static enum fc_exit print_json(struct fc_move *move)
     return fc_cli_fail(move->cli, err, "cannot print the result");
 }
 
-static void warn_of_backup(const struct fc_move *move)
+static void warn_of_stale_backup(const struct fc_move *move)
 {
     uint64_t sources = 0;
     for (size_t i = 0; i < move->mover_count; i++)
@@ -244,17 +258,17 @@ static bool is_partial(const struct fc_move *move)
 enum fc_exit fc_move_report(struct fc_move *move, struct fc_client *client)
 {
     struct fc_cli *cli = move->cli;
-    struct fc_ledger *ledger = NULL;
-    enum fc_exit status = fc_governance_from(cli, client, &ledger);
+    struct fc_ledger *new_ledger = NULL;
+    enum fc_exit status = fc_governance_from(cli, client, &new_ledger);
     if (status != FC_EXIT_OK)
         return status;
     if (!cli->json)
         puts("In the old federation");
-    name_other_participants(move, ledger);
-    name_untrusted_issuers(move, client, ledger);
-    name_leftover(move, NULL, FC_MOVE_STAYS,
-                  "history, proofs, the governors' rules, tokens, grants and settings");
-    fc_ledger_destroy(ledger);
+    report_other_participants(move, new_ledger);
+    report_untrusted_issuers(move, client, new_ledger);
+    report_leftover(move, NULL, FC_MOVE_STAYS,
+                    "history, proofs, the governors' rules, tokens, grants and settings");
+    fc_ledger_destroy(new_ledger);
 
     if (cli->json) {
         status = print_json(move);
@@ -265,7 +279,7 @@ enum fc_exit fc_move_report(struct fc_move *move, struct fc_client *client)
     }
     (void)fflush(stdout);
     if (move->origin.is_backup)
-        warn_of_backup(move);
+        warn_of_stale_backup(move);
     if (status == FC_EXIT_OK && is_partial(move))
         return FC_EXIT_PARTLY;
     return status;

@@ -31,13 +31,15 @@ static enum fc_err count_scheme(void *ctx, const struct fc_code *scheme, const s
 {
     const struct counter *counter = ctx;
     const struct fc_span code = fc_span_str(scheme->code);
-    struct fc_docs *found = fc_docs_and_of(docs, counter->run->found);
-    enum fc_err err = found ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && counter->facet == FC_FACET_CERTIFIED && fc_docs_count(found) > 0)
-        err = drop_claimed(counter->run, code, found);
+    struct fc_docs *matches = fc_docs_and_of(docs, counter->run->found);
+    if (!matches)
+        return FC_E_NOMEM;
+    enum fc_err err = FC_OK;
+    if (counter->facet == FC_FACET_CERTIFIED && fc_docs_count(matches) > 0)
+        err = drop_claimed(counter->run, code, matches);
     if (err == FC_OK)
-        err = fc_tally_text(counter->tally, code, fc_docs_count(found));
-    fc_docs_destroy(found);
+        err = fc_tally_text(counter->tally, code, fc_docs_count(matches));
+    fc_docs_destroy(matches);
     return err;
 }
 
@@ -47,10 +49,11 @@ enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet
                                   struct fc_tally *tally)
 {
     struct fc_periods_query query;
-    struct fc_buf doubtful = {0};
-    enum fc_err err = fc_run_periods_query(run, facet, &doubtful, &query);
+    struct fc_buf doubtful_issuers = {0};
+    struct counter counter = {.run = run, .facet = facet, .tally = tally};
+    enum fc_err err = fc_run_periods_query(run, facet, &doubtful_issuers, &query);
     if (err == FC_OK)
-        err = fc_periods_each(&query, count_scheme, &(struct counter){run, facet, tally});
-    fc_buf_finish(&doubtful);
+        err = fc_periods_each(&query, count_scheme, &counter);
+    fc_buf_finish(&doubtful_issuers);
     return err;
 }
