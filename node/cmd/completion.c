@@ -1,3 +1,5 @@
+/* Finds the completions of a word from the tables of commands, options and search filters.
+ * Subcommands have no table, and are read from their command's usage line. */
 #include "node/cmd/completion.h"
 
 #include <string.h>
@@ -6,19 +8,22 @@
 #include "store/search/parse/query_types.h"
 #include "store/util/append.h"
 
-enum { ARGUMENTS_MAX = 3 }; /* as in "rules issuer add" */
+enum {
+    ARGUMENTS_MAX = 3, /* as in "rules issuer add" */
+    CANDIDATE_BYTES = 80,
+};
 
 /* What precedes the word that is completed. */
 struct line {
     const struct fc_command *command;     /* NULL if there is none yet, or it is unknown */
-    const char *arguments[ARGUMENTS_MAX]; /* the first words that are no options */
+    const char *arguments[ARGUMENTS_MAX]; /* the first words that are not options */
     size_t argument_count;
     bool has_double_dash;
     bool expects_value; /* of an option */
 };
 
-/* Bash makes words of the signs in "--home=DIR" and "vcpu:>=4". */
-static bool is_sign(const char *word)
+/* Bash makes separate words of the "=" in "--home=DIR" and the ":>=" in "vcpu:>=4". */
+static bool is_separator(const char *word)
 {
     return word[0] != '\0' && word[strspn(word, ":<>=")] == '\0';
 }
@@ -28,7 +33,7 @@ static struct line read_line(const struct fc_command_entry *commands, char *cons
     struct line line = {0};
     for (int i = 0; i < count; i++) {
         if (line.expects_value) {
-            line.expects_value = is_sign(words[i]);
+            line.expects_value = is_separator(words[i]);
         } else if (strcmp(words[i], "--") == 0) {
             line.has_double_dash = true;
         } else if (words[i][0] == '-' && !line.has_double_dash) {
@@ -41,9 +46,10 @@ static struct line read_line(const struct fc_command_entry *commands, char *cons
     return line;
 }
 
+/* Prints `prefix`, `name` and `suffix` as one word, if that word begins with `typed`. */
 static void offer(const char *typed, const char *prefix, struct fc_span name, const char *suffix)
 {
-    char word[80];
+    char word[CANDIDATE_BYTES];
     (void)snprintf(word, sizeof word, "%s%.*s%s", prefix, FC_SPAN_ARGS(name), suffix);
     if (strncmp(word, typed, strlen(typed)) == 0)
         puts(word);
@@ -80,8 +86,8 @@ static struct fc_span take_form(const char **usage)
     return fc_span(start, (size_t)(end - start));
 }
 
-/* Returns the form's word, such as "add|remove", that stands where the line ends. It is empty if
- * the form does not fit the line, or has a placeholder there. */
+/* Returns the subcommands that this form allows next, such as "add|remove". The result is empty if
+ * the arguments so far do not match the form, or if its next word is a placeholder such as "ID". */
 static struct fc_span next_subcommands(const struct line *line, struct fc_span form)
 {
     for (size_t i = 1; i < line->argument_count; i++)
@@ -93,15 +99,15 @@ static struct fc_span next_subcommands(const struct line *line, struct fc_span f
     return word;
 }
 
-/* The subcommands are the words in lower case of the command's usage line. Returns whether any may
- * stand here. */
+/* The subcommands are the lower-case words in the command's usage line. Returns whether a
+ * subcommand can come next, even if none begins with `typed`. */
 static bool offer_subcommands(const struct line *line, const char *typed)
 {
     struct fc_span previous = fc_span_str("");
     const char *usage = line->command->args;
     while (usage && *usage) {
         struct fc_span names = next_subcommands(line, take_form(&usage));
-        /* The forms of one subcommand follow each other. */
+        /* The forms of one subcommand are adjacent, so this is enough to offer it only once. */
         if (names.len == 0 || fc_span_eq(names, previous))
             continue;
         previous = names;
@@ -141,7 +147,8 @@ bool fc_completion_print(const struct fc_command_entry *commands, char *const *w
         return true;
     }
     if (strcmp(line.command->name, "search") == 0) {
-        if (!is_sign(words[count - 2]))
+        const bool is_filter_value = is_separator(words[count - 2]);
+        if (!is_filter_value)
             offer_filters(typed);
         return true;
     }

@@ -4,8 +4,8 @@
 
 #include "node/control/cli/cli.h"
 
-/* Prints what the last of the words may become, one on each line. The words are those after
- * "fedcat", and the last may be empty. Returns false if the shell should offer files instead. */
+/* Prints the completions of the last word, one on each line. `words` are those after "fedcat",
+ * and the last may be empty. Returns false if the shell should offer files instead. */
 bool fc_completion_print(const struct fc_command_entry *commands, char *const *words, int count);
 
 #endif

@@ -1,4 +1,5 @@
-/* `filters`, which is also `help filters`: the filters of a search, from their rows. */
+/* `fedcat filters`, which is also `fedcat help filters`: prints each filter of a search with its
+ * description and example from fc_filter_syntaxes. */
 #include <string.h>
 
 #include "node/control/cli/cli.h"
@@ -6,7 +7,15 @@
 
 enum { INDENT = 4, LINE_COLUMNS = 80 };
 
-/* Prints an indented paragraph, without the backticks that mark values in the manual. */
+/* The descriptions are written in Markdown, for the manual. */
+static void print_without_markup(struct fc_span word)
+{
+    for (size_t i = 0; i < word.len; i++)
+        if (word.data[i] != '`' && word.data[i] != '*')
+            putchar(word.data[i]);
+}
+
+/* Ends the current line, and prints the text as an indented paragraph. */
 static void print_description(const char *text)
 {
     size_t column = 0;
@@ -19,9 +28,7 @@ static void print_description(const char *text)
             putchar(' ');
             column++;
         }
-        for (size_t i = 0; i < word.len; i++)
-            if (word.data[i] != '`' && word.data[i] != '*')
-                putchar(word.data[i]);
+        print_without_markup(word);
         column += word.len;
     }
     putchar('\n');
@@ -34,6 +41,7 @@ static enum fc_exit filters(struct fc_cli *cli, int argc, char **argv)
         return status;
     puts("Write a filter as NAME:VALUE. Put a query with < or > in quotes:\n"
          "fedcat search 'vcpu:>=8 monthly:<50EUR'");
+    /* The loop skips FC_QUERY_ANY, which has no description. */
     for (unsigned field = FC_QUERY_NAME; field < FC_QUERY_FIELDS; field++) {
         const struct fc_filter_syntax *syntax = &fc_filter_syntaxes[field];
         const char *name = fc_query_field_name((enum fc_query_field)field);

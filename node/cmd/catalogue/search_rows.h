@@ -1,4 +1,4 @@
-/* The fact rows of a search hit, for a command. It reads the hit's document from the node. */
+/* The fact rows (node/http/rows/fact_rows.h) that the command line prints for a search hit. */
 #ifndef FC_NODE_CMD_CATALOGUE_SEARCH_ROWS_H
 #define FC_NODE_CMD_CATALOGUE_SEARCH_ROWS_H
 
@@ -15,7 +15,8 @@ struct fc_search_rows {
     struct fc_offer_extras extras;
 };
 
-/* Builds the rows of the hit's card. There are none if its document cannot be read. */
+/* Builds the rows of the hit's card. There are none if the hit is neither a service nor attested,
+ * or if its document cannot be read. */
 void fc_search_rows_read(struct fc_client *client, const struct fc_query_hit *hit,
                          const struct fc_row_reader *reader, struct fc_search_rows *out);
 

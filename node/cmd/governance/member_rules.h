@@ -6,8 +6,8 @@
 #include "node/cmd/governance/issuers.h"
 #include "node/governance/summary/member_sections.h"
 
-/* The command line. The members that `rules issuer` has too are in `common`, whose `issuer` is the
- * member as it was typed. */
+/* The parsed command line. `common` has the options that `rules issuer` takes too. Here,
+ * `common->issuer` names the member whose mirror or identity is edited, as the user typed it. */
 struct fc_member_rule_edit {
     enum fc_member_section_kind kind;
     struct fc_issuer_edit *common;

@@ -12,13 +12,17 @@
 
 /* -- the rule ---------------------------------------------------------------------------------- */
 
+static const struct fc_hash *federation_id(const struct fc_ledger *ledger)
+{
+    return &fc_ledger_charter_version(ledger, 1)->record.hash;
+}
+
 /* Returns the serial with which a new rule supersedes the earlier ones for its section. */
 static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *ledger,
                             const char *name)
 {
     const struct fc_hash key = fc_key_hash(fc_span_str(name));
-    const uint64_t serial =
-        fc_ledger_next_serial(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &key);
+    const uint64_t serial = fc_ledger_next_serial(ledger, federation_id(ledger), &key);
     if (strcmp(name, FC_PRIVACY_SECTION) != 0)
         return serial;
     /* A node remembers the last privacy rule in its home, and keeps obeying "private on" even if
@@ -26,9 +30,9 @@ static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *le
      * example, if the ledger suggests serial 3 but this node remembers 5, the result is 6. The
      * remembered serial is ignored if following it would skip more than FC_SKIPPED_NUMBERS_MAX
      * numbers. */
-    const uint64_t last = fc_privacy_rule_of_home(&cli->home, ledger).last.serial;
-    if (last >= serial && last - serial < FC_SKIPPED_NUMBERS_MAX)
-        return last + 1;
+    const uint64_t remembered = fc_privacy_rule_of_home(&cli->home, ledger).last.serial;
+    if (remembered >= serial && remembered - serial < FC_SKIPPED_NUMBERS_MAX)
+        return remembered + 1;
     return serial;
 }
 
@@ -47,15 +51,14 @@ enum fc_exit fc_section_rule_write(struct fc_cli *cli, const struct fc_ledger *l
                                  .reason = proposal->reason};
     struct fc_buf reason = {0};
     struct fc_buf manifest = {0};
-    const char *step = "--reason";
+    const char *error_context = "--reason";
     enum fc_err err = fc_rule_write(&rule, &reason);
     if (err == FC_OK) {
-        step = "cannot create the rule";
+        error_context = "cannot create the rule";
         err = fc_manifest_write(proposal->data, &manifest);
     }
     if (err == FC_OK) {
-        const struct fc_takedown takedown = {.participant =
-                                                 fc_ledger_charter_version(ledger, 1)->record.hash,
+        const struct fc_takedown takedown = {.participant = *federation_id(ledger),
                                              .key = fc_key_hash(rule.section),
                                              .commitment = fc_piece_hash(fc_buf_span(&manifest)),
                                              .reason = fc_buf_span(&reason)};
@@ -65,7 +68,7 @@ enum fc_exit fc_section_rule_write(struct fc_cli *cli, const struct fc_ledger *l
     fc_buf_finish(&manifest);
     if (err == FC_OK)
         return FC_EXIT_OK;
-    return fc_cli_fail(cli, err, "%s", step);
+    return fc_cli_fail(cli, err, "%s", error_context);
 }
 
 /* -- the data ---------------------------------------------------------------------------------- */
@@ -95,6 +98,7 @@ static enum fc_err store_piece(struct fc_client *client, struct fc_publisher *pu
     return fc_publisher_send(publisher, &op, 1, &content, 1, &changed);
 }
 
+/* Stores the manifest, which lists the pieces, and then each piece. `publisher` may be NULL. */
 static enum fc_err store_data(struct fc_client *client, struct fc_publisher *publisher,
                               struct fc_span data)
 {

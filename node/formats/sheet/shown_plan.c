@@ -1,6 +1,12 @@
-/* Finds what a cell shows of a published plan. That is its name, its price and its first set-up
- * fee. Conditions and further charges are shown only in the form in which sheets and the web form
- * write them, so that other documents keep the cells that the exports of earlier releases have. */
+/* Reads a published price plan into a struct fc_sheet_plan, which is what an exported cell shows.
+ *
+ * A cell always shows the plan's name, its price and its first set-up fee. It shows conditions and
+ * further charges only if the plan is in "sheet form", the form in which sheets and the web form
+ * write it. Other documents thus keep the cells that the exports of earlier releases have.
+ *
+ * Each function named take_* tries to store one statement in the plan, and returns whether it did.
+ * A statement that none of them takes is hidden. When an edited cell replaces the plan, the hidden
+ * statements are copied to the new one. */
 #include "node/formats/sheet/durations.h"
 #include "node/formats/sheet/plan.h"
 #include "node/formats/sheet/words/site_text.h"
@@ -8,8 +14,12 @@
 
 #define SCHEMA FC_SERVICE_SCHEMA
 
-/* The properties that a cell always shows. */
+/* Lists for fc_sheet_has_predicate. A cell always shows the properties in the first. Those in the
+ * second are not copied to a new plan that states them itself. */
 #define PRICE_NAMES " name price minPrice valueAddedTaxIncluded unitText "
+#define REPLACEABLE_NAMES                                                                          \
+    " validFrom validThrough eligibleDuration maxPrice eligibleQuantity billingStart "             \
+    "billingDuration "
 
 static bool is_schema(const struct fc_sheet_statement *statement, const char *name)
 {
@@ -22,6 +32,7 @@ static bool is_decimal(const struct fc_sheet_statement *statement)
     return !statement->node && strcmp(statement->datatype, FC_XSD "decimal") == 0;
 }
 
+/* Sheet form is recognised by the price: an xsd:decimal, or the text for a price on request. */
 static bool has_sheet_form(const struct fc_sheet_node *node)
 {
     for (const struct fc_sheet_statement *each = node->first; each; each = each->next)
@@ -37,7 +48,7 @@ static const char *text_or_null(const struct fc_sheet_node *node, const char *na
     return text[0] ? text : NULL;
 }
 
-/* Each of the functions named take_* returns whether a cell shows the statement. */
+/* Of several values for one property, only the first is taken. */
 static bool take_text(const struct fc_sheet_statement *statement, const char **out)
 {
     if (*out || statement->node || !statement->text[0])
@@ -53,8 +64,9 @@ struct quantity {
 static bool take_quantity(const struct fc_sheet_statement *link, struct quantity *out)
 {
     *out = (struct quantity){0};
-    for (const struct fc_sheet_statement *each = link->node ? link->node->first : NULL; each;
-         each = each->next) {
+    if (!link->node)
+        return false;
+    for (const struct fc_sheet_statement *each = link->node->first; each; each = each->next) {
         const bool is_taken =
             (is_schema(each, "minValue") && is_decimal(each) && take_text(each, &out->min)) ||
             (is_schema(each, "maxValue") && is_decimal(each) && take_text(each, &out->max)) ||
@@ -121,13 +133,14 @@ static bool take_charge(struct fc_sheet_model *model, const struct fc_sheet_stat
             !fc_sheet_has_predicate(each, PRICE_NAMES) &&
             !take_charge_condition(model, each, &charge))
             return false;
-    if (charge.unit)
-        plan->charges[plan->charge_count++] = charge;
-    return charge.unit != NULL;
+    if (!charge.unit)
+        return false;
+    plan->charges[plan->charge_count++] = charge;
+    return true;
 }
 
-static bool take_term(struct fc_sheet_model *model, const struct fc_sheet_statement *statement,
-                      struct fc_sheet_plan *plan)
+static bool take_min_term(struct fc_sheet_model *model, const struct fc_sheet_statement *statement,
+                          struct fc_sheet_plan *plan)
 {
     struct quantity quantity;
     char typed[FC_LOCAL_BYTES], duration[FC_LOCAL_BYTES];
@@ -141,6 +154,15 @@ static bool take_term(struct fc_sheet_model *model, const struct fc_sheet_statem
     return plan->min_term != NULL;
 }
 
+static bool take_place(const struct fc_sheet_statement *statement, struct fc_sheet_plan *plan)
+{
+    if (statement->node || plan->place_count == FC_SHEET_PLACES_MAX ||
+        !fc_sheet_read_site(fc_span_str(statement->text)).country)
+        return false;
+    plan->places[plan->place_count++] = statement->text;
+    return true;
+}
+
 static bool take_condition(struct fc_sheet_model *model, const struct fc_sheet_statement *each,
                            struct fc_sheet_plan *plan)
 {
@@ -149,18 +171,15 @@ static bool take_condition(struct fc_sheet_model *model, const struct fc_sheet_s
     if (is_schema(each, "validThrough"))
         return take_text(each, &plan->valid_until);
     if (is_schema(each, "eligibleDuration"))
-        return take_term(model, each, plan);
+        return take_min_term(model, each, plan);
     if (is_schema(each, "priceSpecification") || is_schema(each, "addOn"))
         return take_charge(model, each, plan);
-    if (!is_schema(each, "eligibleRegion"))
-        return take_charge_condition(model, each, &plan->charges[0]);
-    if (each->node || plan->place_count == FC_SHEET_PLACES_MAX ||
-        !fc_sheet_read_site(fc_span_str(each->text)).country)
-        return false;
-    plan->places[plan->place_count++] = each->text;
-    return true;
+    if (is_schema(each, "eligibleRegion"))
+        return take_place(each, plan);
+    return take_charge_condition(model, each, &plan->charges[0]);
 }
 
+/* Whether a set-up fee follows the first charge, which is the plan's own price. */
 static bool has_fee(const struct fc_sheet_plan *plan)
 {
     for (size_t i = 1; i < plan->charge_count; i++)
@@ -180,6 +199,7 @@ static bool take_fee(const struct fc_sheet_statement *link, struct fc_sheet_plan
     return true;
 }
 
+/* Whether the charge is simply due, with no range, tier or period of billing. */
 static bool is_plain(const struct fc_sheet_charge *charge)
 {
     return !charge->max_amount && charge->role == FC_SHEET_DUE && !charge->quantity_unit &&
@@ -188,10 +208,12 @@ static bool is_plain(const struct fc_sheet_charge *charge)
 
 bool fc_sheet_plan_fits_columns_with_term(const struct fc_sheet_plan *plan)
 {
-    return !plan->valid_from && !plan->valid_until && plan->place_count == 0 &&
-           is_plain(&plan->charges[0]) &&
-           (plan->charge_count <= 1 ||
-            (plan->charge_count == 2 && has_fee(plan) && is_plain(&plan->charges[1])));
+    if (plan->valid_from || plan->valid_until || plan->place_count > 0 ||
+        !is_plain(&plan->charges[0]))
+        return false;
+    if (plan->charge_count <= 1)
+        return true;
+    return plan->charge_count == 2 && has_fee(plan) && is_plain(&plan->charges[1]);
 }
 
 static bool fits_columns(const struct fc_sheet_plan *plan)
@@ -199,9 +221,22 @@ static bool fits_columns(const struct fc_sheet_plan *plan)
     return !plan->min_term && fc_sheet_plan_fits_columns_with_term(plan);
 }
 
-/* Unless `heir` is NULL, it gets the statements that are not shown and that it lacks. */
+static void copy_hidden_statement(struct fc_sheet_model *model,
+                                  const struct fc_sheet_statement *hidden,
+                                  struct fc_sheet_node *new_plan)
+{
+    if (fc_sheet_find_statement(new_plan->first, hidden->predicate) &&
+        fc_sheet_has_predicate(hidden, REPLACEABLE_NAMES))
+        return;
+    /* A place that was taken from the plan's name or text is taken from there again. */
+    if (model->origin == FC_ORIGIN_SHEET && is_schema(hidden, "eligibleRegion"))
+        return;
+    fc_sheet_add_statement(model, new_plan, hidden->predicate, *hidden);
+}
+
+/* Fills `plan` from `node`. Unless `new_plan` is NULL, the hidden statements are copied to it. */
 static void read_plan(struct fc_sheet_model *model, const struct fc_sheet_node *node,
-                      struct fc_sheet_plan *plan, struct fc_sheet_node *heir)
+                      struct fc_sheet_plan *plan, struct fc_sheet_node *new_plan)
 {
     const struct fc_sheet_statement *label = fc_sheet_label(node);
     const bool shows_conditions = has_sheet_form(node);
@@ -209,22 +244,16 @@ static void read_plan(struct fc_sheet_model *model, const struct fc_sheet_node *
                                    .currency = text_or_null(node, " priceCurrency "),
                                    .charges = {price_of(node)},
                                    .charge_count = fc_sheet_amount_of(node)[0] ? 1 : 0};
-    for (const struct fc_sheet_statement *each = node->first; each && plan->charge_count > 0;
-         each = each->next) {
+    if (plan->charge_count == 0)
+        return;
+    for (const struct fc_sheet_statement *each = node->first; each; each = each->next) {
         const bool is_shown = fc_sheet_has_predicate(each, PRICE_NAMES "priceCurrency ") ||
                               (shows_conditions && take_condition(model, each, plan)) ||
                               take_fee(each, plan);
-        const bool is_replaced =
-            heir && fc_sheet_find_statement(heir->first, each->predicate) &&
-            fc_sheet_has_predicate(each, " validFrom validThrough eligibleDuration maxPrice "
-                                         "eligibleQuantity billingStart billingDuration ");
-        /* A place that was taken from the name or the text of the plan is taken from there again.
-         */
-        const bool is_derived =
-            model->origin == FC_ORIGIN_SHEET && is_schema(each, "eligibleRegion");
-        if (heir && !is_shown && !is_replaced && !is_derived)
-            fc_sheet_add_statement(model, heir, each->predicate, *each);
+        if (new_plan && !is_shown)
+            copy_hidden_statement(model, each, new_plan);
     }
+    /* A fee that fits the column "Set-up fee" is shown without its name. */
     if (plan->charge_count == 2 && fits_columns(plan))
         plan->charges[1] = (struct fc_sheet_charge){.amount = plan->charges[1].amount,
                                                     .unit = FC_SERVICE_ONCE,

@@ -1,4 +1,4 @@
-/* Compares each hub's head with this home's history, and sends the versions that it lacks.
+/* Compares each hub's head with this home's history, and sends the versions that the hub lacks.
  *
  * A running node learns from its peers that it was restored from an old backup, and stops signing.
  * This home has no peers, so it may have signed a second version under a number that it had used
@@ -15,8 +15,9 @@
 
 /* -- this home's history ----------------------------------------------------------------------- */
 
+/* The versions that this home still has. Both arrays have the newest first. */
 struct history {
-    struct fc_buf deltas[FC_HEADS_KEPT]; /* newest first */
+    struct fc_buf deltas[FC_HEADS_KEPT]; /* empty where the home lacks the operations */
     struct kept_head {
         fc_version version;
         struct fc_hash hash, previous;
@@ -30,7 +31,7 @@ static enum fc_err add_to_history(void *ctx, struct fc_span head_record, struct 
     struct fc_record record;
     struct fc_head head;
     if (history->count == FC_HEADS_KEPT)
-        return FC_E_AGAIN;
+        return FC_E_AGAIN; /* stops the iteration; read_history treats it as success */
     if (fc_record_parse(head_record, &record) != FC_OK || fc_head_parse(&record, &head) != FC_OK)
         return FC_E_CORRUPT;
     const uint32_t at = history->count++;
@@ -58,9 +59,15 @@ static enum fc_exit read_history(struct fc_submission *submission, struct histor
 
 /* -- checking a hub's head --------------------------------------------------------------------- */
 
-enum standing { IN_HISTORY, BEFORE_HISTORY, UNKNOWN_HERE };
+/* Where a hub's head lies in relation to this home's history. */
+enum head_position {
+    IN_HISTORY,     /* the versions that follow it can be sent */
+    BEFORE_HISTORY, /* the hub needs versions that this home does not have */
+    UNKNOWN_HERE,   /* this home should know it and does not: a rollback, or a false claim */
+};
 
-static enum standing find_standing(const struct history *history, const struct fc_member_feed *feed)
+static enum head_position locate_head(const struct history *history,
+                                      const struct fc_member_feed *feed)
 {
     if (history->count == 0)
         return feed->version == 0 ? IN_HISTORY : UNKNOWN_HERE;
@@ -68,7 +75,8 @@ static enum standing find_standing(const struct history *history, const struct f
         if (fc_hash_eq(&history->heads[i].hash, &feed->head))
             return IN_HISTORY;
 
-    /* A version that a skip has left out was given up by `fedcat repair`. Peers replace it. */
+    /* `fedcat repair` gives up versions by skipping their numbers (feed_skip.h). If the hub has one
+     * of those, its peers will replace it. */
     for (uint32_t i = 0; i + 1 < history->count; i++) {
         const fc_version later = history->heads[i].version, earlier = history->heads[i + 1].version;
         if (fc_skip_is_between(earlier, later) && earlier < feed->version && feed->version < later)
@@ -138,9 +146,9 @@ static enum fc_exit check_hub(struct fc_submission *submission, const struct his
                     hub->url);
         return FC_EXIT_BUSY;
     }
-    const enum standing standing = find_standing(history, &hub->feed);
-    hub->is_far_behind = standing == BEFORE_HISTORY;
-    if (standing == UNKNOWN_HERE)
+    const enum head_position position = locate_head(history, &hub->feed);
+    hub->is_far_behind = position == BEFORE_HISTORY;
+    if (position == UNKNOWN_HERE)
         return report_unknown_head(submission, hub);
     return FC_EXIT_OK;
 }
@@ -185,6 +193,7 @@ static enum fc_err add_document(struct fc_submission *submission, const struct f
     return err;
 }
 
+/* Appends what a hub is sent for one version: its signed delta and its current documents. */
 static enum fc_err write_bundle(struct fc_submission *submission, struct fc_span delta_bytes,
                                 struct fc_buf *out)
 {
@@ -193,9 +202,10 @@ static enum fc_err write_bundle(struct fc_submission *submission, struct fc_span
     enum fc_err err = fc_delta_parse(delta_bytes, &delta);
     if (err != FC_OK)
         return err;
-    const size_t room = (size_t)delta.list.count + 1;
-    struct documents documents = {calloc(room, sizeof *documents.contents),
-                                  calloc(room, sizeof *documents.frames), 0};
+    /* The extra element avoids calloc(0), which may return NULL. */
+    const size_t capacity = (size_t)delta.list.count + 1;
+    struct documents documents = {calloc(capacity, sizeof *documents.contents),
+                                  calloc(capacity, sizeof *documents.frames), 0};
     if (!documents.contents || !documents.frames)
         err = FC_E_NOMEM;
     while (err == FC_OK && fc_ops_next(&delta.list, &op))
@@ -208,14 +218,14 @@ static enum fc_err write_bundle(struct fc_submission *submission, struct fc_span
                                      .content_count = documents.count};
     if (err == FC_OK)
         err = fc_bundle_write(&bundle, out);
-    for (size_t i = 0; documents.frames && i < room; i++)
+    for (size_t i = 0; documents.frames && i < capacity; i++)
         fc_buf_finish(&documents.frames[i]);
     free(documents.frames);
     free(documents.contents);
     return err;
 }
 
-static bool takes_next(const struct fc_hub *hub, fc_version version)
+static bool should_send(const struct fc_hub *hub, fc_version version)
 {
     return !hub->has_failed && !hub->is_far_behind && hub->feed.version < version;
 }
@@ -229,7 +239,7 @@ static enum fc_err send_version(struct fc_submission *submission, const struct k
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < submission->hub_count && err == FC_OK; i++) {
         struct fc_hub *hub = &submission->hubs[i];
-        if (!takes_next(hub, head->version))
+        if (!should_send(hub, head->version))
             continue;
         /* A version that a node once fetched from its peers may lack its operations. */
         if (delta.len == 0) {

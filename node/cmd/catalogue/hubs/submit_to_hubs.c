@@ -1,3 +1,6 @@
+/* Runs the steps of `fedcat submit --to` in order: exchange records with the hubs, check their
+ * heads, send the versions that they lack, sign and send a heartbeat if one is due, and ask each
+ * hub what it now has. The check for `fedcat repair` takes only the first two steps. */
 #include "node/cmd/catalogue/hubs/submit_to_hubs.h"
 
 #include <stdio.h>
@@ -12,7 +15,8 @@
 
 /* -- the steps that involve no hub ------------------------------------------------------------- */
 
-static enum fc_exit remember(struct fc_submission *submission, fc_version confirmed)
+/* Notes in HOME/submitted.json that all hubs have this version, unless a later one is noted. */
+static enum fc_exit record_confirmed(struct fc_submission *submission, fc_version confirmed)
 {
     const struct fc_home *home = &submission->cli->home;
     struct fc_submissions known;
@@ -53,7 +57,7 @@ static enum fc_exit sign_heartbeat(struct fc_submission *submission)
 
 /* -- the result -------------------------------------------------------------------------------- */
 
-static void warn_of_hub(struct fc_cli *cli, const struct fc_hub *hub, fc_version last)
+static void warn_not_current(struct fc_cli *cli, const struct fc_hub *hub, fc_version last)
 {
     char version[FC_VERSION_TEXT_BYTES];
     const char *remedy = "try again later, name another hub, or let it fetch the feed from a node "
@@ -68,7 +72,7 @@ static void warn_of_hub(struct fc_cli *cli, const struct fc_hub *hub, fc_version
                 remedy);
 }
 
-static bool shows(const struct fc_hub *hub, const struct fc_feed *feed)
+static bool is_current(const struct fc_hub *hub, const struct fc_feed *feed)
 {
     return fc_hash_eq(&hub->feed.head, &feed->head_hash) && !hub->feed.is_contested;
 }
@@ -85,7 +89,7 @@ static enum fc_exit print_json(const struct fc_submission *submission, const str
         fc_json_object(json, NULL);
         fc_json_text(json, "url", submission->hubs[i].url);
         fc_json_uint(json, "sent", submission->hubs[i].versions_sent);
-        fc_json_bool(json, "current", shows(&submission->hubs[i], feed));
+        fc_json_bool(json, "current", is_current(&submission->hubs[i], feed));
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -93,8 +97,8 @@ static enum fc_exit print_json(const struct fc_submission *submission, const str
     return fc_cli_print_json(submission->cli, json);
 }
 
-/* A hub's "accepted" counts for nothing: each is asked again what it shows. */
-static enum fc_exit confirm(struct fc_submission *submission)
+/* A hub's reply that it accepted a version is not relied on: each is asked for its head again. */
+static enum fc_exit confirm_and_print(struct fc_submission *submission)
 {
     struct fc_cli *cli = submission->cli;
     struct fc_feed feed = {0};
@@ -107,12 +111,12 @@ static enum fc_exit confirm(struct fc_submission *submission)
 
     for (uint32_t i = 0; i < submission->hub_count; i++) {
         struct fc_hub *hub = &submission->hubs[i];
-        const enum fc_exit asked =
+        const enum fc_exit fetch_status =
             fc_member_fetch_feed(hub->client, &submission->participant, &hub->feed);
-        if (asked != FC_EXIT_OK) {
-            status = asked;
-        } else if (!shows(hub, &feed)) {
-            warn_of_hub(cli, hub, feed.version);
+        if (fetch_status != FC_EXIT_OK) {
+            status = fetch_status;
+        } else if (!is_current(hub, &feed)) {
+            warn_not_current(cli, hub, feed.version);
             status = FC_EXIT_REFUSED;
         } else if (!cli->json && !cli->quiet) {
             printf("%s has version %s with %llu %s (%u sent)\n", hub->url,
@@ -121,7 +125,7 @@ static enum fc_exit confirm(struct fc_submission *submission)
         }
     }
     if (status == FC_EXIT_OK)
-        status = remember(submission, feed.version);
+        status = record_confirmed(submission, feed.version);
     if (cli->json) {
         const enum fc_exit printed = print_json(submission, &feed);
         if (status == FC_EXIT_OK)
@@ -130,7 +134,7 @@ static enum fc_exit confirm(struct fc_submission *submission)
     return status;
 }
 
-/* -- the whole --------------------------------------------------------------------------------- */
+/* -- submitting and checking ------------------------------------------------------------------- */
 
 static enum fc_exit submit(struct fc_submission *submission)
 {
@@ -141,8 +145,9 @@ static enum fc_exit submit(struct fc_submission *submission)
         return FC_EXIT_REFUSED;
     }
     enum fc_exit status = fc_hub_records_exchange(submission);
+    /* No version is confirmed yet, but the file marks this as a home that submits to hubs. */
     if (status == FC_EXIT_OK)
-        status = remember(submission, 0);
+        status = record_confirmed(submission, 0);
     if (status == FC_EXIT_OK)
         status = fc_hub_versions_check(submission);
     if (status == FC_EXIT_OK)
@@ -150,15 +155,16 @@ static enum fc_exit submit(struct fc_submission *submission)
     if (status != FC_EXIT_OK)
         return status;
 
-    /* With a full history the heartbeat waits for the next run, when the hubs have confirmed. */
-    const bool has_room = !fc_submissions_refusal(&submission->cli->home, submission->replica,
+    /* If the history is full of unconfirmed versions, one more would push the oldest out. The
+     * heartbeat then waits for the next run, when the hubs have confirmed them. */
+    const bool may_sign = !fc_submissions_refusal(&submission->cli->home, submission->replica,
                                                   &submission->participant, NULL);
-    if (has_room && needs_heartbeat(submission)) {
+    if (may_sign && needs_heartbeat(submission)) {
         status = sign_heartbeat(submission);
         if (status == FC_EXIT_OK)
             status = fc_hub_versions_send(submission);
     }
-    const enum fc_exit confirmed = confirm(submission);
+    const enum fc_exit confirmed = confirm_and_print(submission);
     if (status != FC_EXIT_OK)
         return status;
     return confirmed;
@@ -179,8 +185,8 @@ static enum fc_exit open_home(struct fc_submission *submission)
 }
 
 /* Opens the home and the hubs, and does `work` with them. */
-static enum fc_exit run(struct fc_cli *cli, const char *const *urls, uint32_t count,
-                        enum fc_exit (*work)(struct fc_submission *submission))
+static enum fc_exit run_with_hubs(struct fc_cli *cli, const char *const *urls, uint32_t count,
+                                  enum fc_exit (*work)(struct fc_submission *submission))
 {
     struct fc_submission submission = {.cli = cli, .hub_count = count};
     struct fc_config *config = NULL;
@@ -205,10 +211,10 @@ static enum fc_exit run(struct fc_cli *cli, const char *const *urls, uint32_t co
 
 enum fc_exit fc_submit_to_hubs(struct fc_cli *cli, const char *const *urls, uint32_t count)
 {
-    return run(cli, urls, count, submit);
+    return run_with_hubs(cli, urls, count, submit);
 }
 
-static enum fc_exit check(struct fc_submission *submission)
+static enum fc_exit check_only(struct fc_submission *submission)
 {
     submission->only_checks = true;
     enum fc_exit status = fc_hub_records_exchange(submission);
@@ -222,5 +228,6 @@ static enum fc_exit check(struct fc_submission *submission)
 
 enum fc_exit fc_submit_check_hubs(struct fc_cli *cli, const char *const *urls, uint32_t count)
 {
-    return run(cli, urls, count < FC_SUBMIT_HUBS_MAX ? count : FC_SUBMIT_HUBS_MAX, check);
+    return run_with_hubs(cli, urls, count < FC_SUBMIT_HUBS_MAX ? count : FC_SUBMIT_HUBS_MAX,
+                         check_only);
 }

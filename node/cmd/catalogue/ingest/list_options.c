@@ -1,3 +1,5 @@
+/* Turns --map, --service and --max-age into the settings of a price list. Also prints what import,
+ * convert and source report about a list and its mapping. */
 #include "node/cmd/catalogue/ingest/list_options.h"
 
 #include <inttypes.h>
@@ -15,6 +17,10 @@
 
 enum { DAY_MS = 24 * 60 * 60 * 1000 };
 
+/* Texts from a list are copied before they are printed, because fc_sheet_printable works in place.
+ * Longer ones are cut. */
+enum { LAW_TEXT_BYTES = 2000, NOTE_TEXT_BYTES = 600 };
+
 void fc_list_options_check(struct argp_state *state, const struct fc_list_options *options)
 {
     if (options->max_age_ms % DAY_MS != 0 ||
@@ -25,16 +31,31 @@ void fc_list_options_check(struct argp_state *state, const struct fc_list_option
         argp_error(state, "--service must be an entry's whole key, as fedcat list shows it");
 }
 
-/* The name is part of the keys: "my cloud.jq" gives "my-cloud". */
+/* Names a mapping after its file: "my cloud.jq" gives "my-cloud". Unusual characters are replaced
+ * because the name becomes part of the entries' keys. */
 static void name_after_file(const char *path, struct fc_list_mapping_file *file)
 {
-    const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
+    const char *slash = strrchr(path, '/');
+    const char *name = slash ? slash + 1 : path;
     const char *dot = strrchr(name, '.');
-    (void)snprintf(file->name, sizeof file->name, "%.*s",
-                   (int)(dot && dot > name ? (size_t)(dot - name) : strlen(name)), name);
+    const bool has_extension = dot && dot > name;
+    const size_t length = has_extension ? (size_t)(dot - name) : strlen(name);
+    (void)snprintf(file->name, sizeof file->name, "%.*s", (int)length, name);
     for (char *at = file->name; *at; at++)
         if (!fc_ascii_letter((uint8_t)*at) && !fc_ascii_digit((uint8_t)*at) && !strchr("._", *at))
             *at = '-';
+}
+
+/* Appends the text as a C string that ends with a newline. A zero byte would end that string early,
+ * and becomes a space. Carriage returns are dropped, because jq 1.6 refuses Windows line ends. */
+static void append_program(struct fc_span text, struct fc_buf *program)
+{
+    for (size_t i = 0; i < text.len; i++)
+        if (text.data[i] == '\0')
+            fc_buf_append(program, " ", 1);
+        else if (text.data[i] != '\r')
+            fc_buf_append(program, &text.data[i], 1);
+    fc_buf_append(program, "\n", sizeof "\n");
 }
 
 static enum fc_exit load_mapping(struct fc_cli *cli, const char *path,
@@ -45,10 +66,7 @@ static enum fc_exit load_mapping(struct fc_cli *cli, const char *path,
     enum fc_err err = fc_file_read(path, FC_MAPPING_BYTES_MAX, &bytes);
     if (err == FC_OK)
         err = fc_decode(fc_buf_span(&bytes), &storage, &text);
-    for (size_t i = 0; i < text.len; i++) /* jq 1.6 refuses the line ends of Windows */
-        if (text.data[i] != '\r')
-            fc_buf_append(&file->program, text.data[i] ? text.data + i : (const uint8_t *)" ", 1);
-    fc_buf_append(&file->program, "\n", sizeof "\n");
+    append_program(text, &file->program);
     fc_buf_finish(&bytes);
     fc_buf_finish(&storage);
     name_after_file(path, file);
@@ -58,8 +76,11 @@ static enum fc_exit load_mapping(struct fc_cli *cli, const char *path,
                     path);
         return FC_EXIT_USAGE;
     }
-    err = err == FC_OK ? fc_buf_check(&file->program) : err;
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    if (err == FC_OK)
+        err = fc_buf_check(&file->program);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", path);
+    return FC_EXIT_OK;
 }
 
 enum fc_exit fc_list_options_apply(struct fc_cli *cli, const struct fc_list_options *options,
@@ -68,9 +89,10 @@ enum fc_exit fc_list_options_apply(struct fc_cli *cli, const struct fc_list_opti
 {
     if (options->service)
         settings->service = options->service;
-    if (options->max_age_ms > 0 || settings->max_age_days == 0)
-        settings->max_age_days = options->max_age_ms > 0 ? (uint32_t)(options->max_age_ms / DAY_MS)
-                                                         : FC_LIST_MAX_AGE_DAYS;
+    if (options->max_age_ms > 0)
+        settings->max_age_days = (uint32_t)(options->max_age_ms / DAY_MS);
+    else if (settings->max_age_days == 0)
+        settings->max_age_days = FC_LIST_MAX_AGE_DAYS;
     if (!options->map)
         return FC_EXIT_OK;
     settings->mapping = options->map;
@@ -83,10 +105,23 @@ enum fc_exit fc_list_options_apply(struct fc_cli *cli, const struct fc_list_opti
     return status;
 }
 
+/* A shipped mapping's summary is the comment on its first line. */
 static struct fc_span summary_of(const struct fc_mapping *mapping)
 {
     const char *line = mapping->program + strspn(mapping->program, "# ");
     return fc_span(line, strcspn(line, "\n"));
+}
+
+static enum fc_err print_mapping_json(const struct fc_mapping *mapping, bool with_program)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "name", mapping->name);
+    fc_json_span(json, "summary", summary_of(mapping));
+    if (with_program)
+        fc_json_text(json, "program", mapping->program);
+    fc_json_end(json);
+    return fc_cli_print_json_line(json);
 }
 
 enum fc_exit fc_list_print_mappings(struct fc_cli *cli, const char *name)
@@ -96,23 +131,16 @@ enum fc_exit fc_list_print_mappings(struct fc_cli *cli, const char *name)
         return FC_EXIT_MISSING;
     }
     for (const struct fc_mapping *mapping = fc_mappings; mapping->name; mapping++) {
-        const struct fc_span summary = summary_of(mapping);
         if (name && strcmp(name, mapping->name) != 0)
             continue;
         if (cli->json) {
-            struct fc_json *json = fc_json_create();
-            fc_json_object(json, NULL);
-            fc_json_text(json, "name", mapping->name);
-            fc_json_span(json, "summary", summary);
-            if (name)
-                fc_json_text(json, "program", mapping->program);
-            fc_json_end(json);
-            if (fc_cli_print_json_line(json) != FC_OK)
+            if (print_mapping_json(mapping, name != NULL) != FC_OK)
                 return FC_EXIT_FAILED;
         } else if (name) {
             (void)fputs(mapping->program, stdout);
         } else {
-            printf("%-13s %.*s\n", mapping->name, (int)summary.len, (const char *)summary.data);
+            const struct fc_span summary = summary_of(mapping);
+            printf("%-13s %.*s\n", mapping->name, FC_SPAN_ARGS(summary));
         }
     }
     return FC_EXIT_OK;
@@ -120,14 +148,14 @@ enum fc_exit fc_list_print_mappings(struct fc_cli *cli, const char *name)
 
 static void print_law(const struct fc_cli *cli, const char *name, const struct fc_buf *summary)
 {
-    char text[2000];
+    char text[LAW_TEXT_BYTES];
     if (summary->len == 0 || summary->failed)
         return;
     (void)snprintf(text, sizeof text, "%s", (const char *)summary->data);
     fc_cli_note(cli, "%s: %s", name, fc_sheet_printable(text));
 }
 
-/* A mapping that cannot be run is reported by its first harvest. */
+/* If the mapping cannot be run, this prints nothing: the first harvest reports that. */
 void fc_list_print_law(const struct fc_cli *cli, const char *name,
                        const struct fc_list_settings *settings)
 {
@@ -140,7 +168,7 @@ void fc_list_print_law(const struct fc_cli *cli, const char *name,
 void fc_list_print_notes(const struct fc_cli *cli, const char *name,
                          const struct fc_price_list *list)
 {
-    char text[600];
+    char text[NOTE_TEXT_BYTES];
     print_law(cli, name, &list->law_summary);
     if (list->is_rates && list->dated_ms > 0)
         fc_cli_note(cli, "%s: exchange rates of %.10s, for searches such as currency:EUR", name,

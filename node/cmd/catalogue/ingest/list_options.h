@@ -25,6 +25,7 @@ struct fc_list_options {
      FC_DURATION(list.max_age_ms)}
 /* clang-format on */
 
+/* Reports an invalid value as a usage error. */
 void fc_list_options_check(struct argp_state *state, const struct fc_list_options *options);
 
 static inline bool fc_list_options_given(const struct fc_list_options *options)
@@ -32,7 +33,7 @@ static inline bool fc_list_options_given(const struct fc_list_options *options)
     return options->map || options->service || options->max_age_ms > 0;
 }
 
-/* What the settings borrow, besides the options. All zero is empty. */
+/* A mapping from a jq file. The settings point into it. Start with a zeroed struct. */
 struct fc_list_mapping_file {
     char name[64];
     struct fc_buf program;

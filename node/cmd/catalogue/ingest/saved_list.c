@@ -1,3 +1,6 @@
+/* Takes a price list from files to published offers in three steps: fc_saved_list_add for each
+ * file, then fc_saved_list_convert, then fc_saved_list_import. A file of exchange rates takes the
+ * same steps, but must be the only file. */
 #include "node/cmd/catalogue/ingest/saved_list.h"
 
 #include <errno.h>
@@ -23,8 +26,9 @@ void fc_saved_list_finish(struct fc_saved_list *saved)
     fc_rdf_destroy(saved->documents);
 }
 
-static enum fc_exit fail(struct fc_cli *cli, const char *path, enum fc_err err,
-                         struct fc_error *error)
+/* Prints the message in `error`, or else the general text of `err`. Returns the exit status. */
+static enum fc_exit report_error(struct fc_cli *cli, const char *path, enum fc_err err,
+                                 struct fc_error *error)
 {
     if (!error->text[0])
         return fc_cli_fail(cli, err, "%s", path);
@@ -47,7 +51,7 @@ static enum fc_exit add_rates(struct fc_cli *cli, struct fc_saved_list *saved, c
         err = fc_ecb_rates_read(bytes, fc_clock_wall_ms(), &saved->list, &error);
     saved->path = path;
     if (err != FC_OK)
-        return fail(cli, path, err, &error);
+        return report_error(cli, path, err, &error);
     fc_list_drift_check_date(&saved->list, fc_clock_wall_ms());
     return FC_EXIT_OK;
 }
@@ -56,12 +60,13 @@ enum fc_exit fc_saved_list_add(struct fc_cli *cli, struct fc_saved_list *saved, 
                                struct fc_span bytes)
 {
     struct fc_list_settings *settings = &saved->list.settings;
-    struct fc_list_format format = {true, settings->mapping};
+    struct fc_list_format format = {.is_list = true, .mapping = settings->mapping};
     struct fc_error error = {0};
     struct fc_buf json = {0};
     if (saved->list.is_rates || fc_ecb_rates_detect(bytes))
         return add_rates(cli, saved, path, bytes);
-    /* The file may still be in another format, so a failure to detect is only a warning. */
+    /* The first list's format holds for all later files. Until then, a file may be in some other
+     * format that import reads, so a failure to detect is only a warning. */
     if (!saved->path && !settings->mapping && fc_list_detect(bytes, &format, &error) != FC_OK)
         fc_cli_warn(cli, "%s: %s", path, error.text);
     if (!format.is_list)
@@ -74,19 +79,22 @@ enum fc_exit fc_saved_list_add(struct fc_cli *cli, struct fc_saved_list *saved, 
     if (err == FC_OK)
         err = fc_price_list_add(&saved->list, "", fc_buf_span(&json), &error);
     fc_buf_finish(&json);
-    return err == FC_OK ? FC_EXIT_OK : fail(cli, path, err, &error);
+    return err == FC_OK ? FC_EXIT_OK : report_error(cli, path, err, &error);
 }
 
+enum { CACHE_ID_BYTES = 8 };
+
+/* Each pair of a mapping and a base has its own cache file, which is named after their hash. */
 void fc_saved_list_use_cache(const struct fc_cli *cli, struct fc_saved_list *saved)
 {
     const struct fc_list_settings *settings = &saved->list.settings;
     char name[40] = "imports/rows-";
     if (!settings->mapping)
         return;
-    const struct fc_hash list = fc_hash2("fedcat.rows.1", fc_span_str(settings->mapping),
-                                         fc_span_str(settings->base ? settings->base : ""));
+    const struct fc_hash cache_id = fc_hash2("fedcat.rows.1", fc_span_str(settings->mapping),
+                                             fc_span_str(settings->base ? settings->base : ""));
     char *folder = fc_home_path(&cli->home, "imports");
-    fc_hex(list.b, 8, name + strlen(name));
+    fc_hex(cache_id.b, CACHE_ID_BYTES, name + strlen(name));
     if (folder && (mkdir(folder, 0700) == 0 || errno == EEXIST))
         saved->list.cache_path = fc_home_path(&cli->home, name);
     free(folder);
@@ -106,7 +114,7 @@ enum fc_exit fc_saved_list_convert(struct fc_cli *cli, struct fc_saved_list *sav
                            "it is a register, not a price list. A mirror reads it with fedcat "
                            "source add URL, and an issuer with fedcat register import");
     if (err != FC_OK)
-        return fail(cli, saved->path, err, &error);
+        return report_error(cli, saved->path, err, &error);
     if (saved->list.lacks_pages)
         fc_price_list_warn(&saved->list,
                            "the list has more pages, so nothing is deleted: import them all "
@@ -138,6 +146,8 @@ static void keep_fault(void *ctx, const char *place, const char *text)
     fc_faults_keep(&import->report.faults, import->cli, place, text);
 }
 
+/* Called for the publisher's restricted offers. At the first one that the list has too, it prints
+ * the refusal and stops the iteration with FC_E_KNOWN. */
 static enum fc_err refuse_if_listed(void *ctx, const struct fc_message_entry *entry)
 {
     struct import *import = ctx;
@@ -150,7 +160,8 @@ static enum fc_err refuse_if_listed(void *ctx, const struct fc_message_entry *en
     return FC_E_KNOWN;
 }
 
-/* If --for was forgotten, the list's new entries must not become public either. */
+/* Without a stated audience, the whole import is refused if one of the list's offers is restricted
+ * now. The user may have forgotten --for, and the list's new offers must not become public then. */
 static enum fc_exit set_audience(struct import *import, struct fc_publisher *publisher,
                                  const struct fc_audience *audience)
 {
@@ -170,8 +181,9 @@ static enum fc_exit report_import(struct import *import, const struct fc_harvest
     const struct fc_price_list *list = &import->saved->list;
     struct fc_harvest_counts *counts = &import->report.counts;
     struct fc_cli *cli = import->cli;
-    if (err == FC_E_DENIED && counts->gone > 0 &&
-        counts->fresh + counts->changed + counts->unchanged == 0) {
+    const bool exceeds_delete_limit = err == FC_E_DENIED && counts->gone > 0 &&
+                                      counts->fresh + counts->changed + counts->unchanged == 0;
+    if (exceeds_delete_limit) {
         fc_import_report_refusal(cli, &import->report);
         return FC_EXIT_REFUSED;
     }
@@ -179,8 +191,12 @@ static enum fc_exit report_import(struct import *import, const struct fc_harvest
     for (size_t i = 0; i < list->failures.count; i++)
         keep_fault(import, list->failures.items[i].place, list->failures.items[i].text);
     const enum fc_exit status = fc_import_report_print(cli, &import->report);
-    if (counts->gone > counts->deleted && !plan->keep && list->failed == 0 && !list->lacks_pages &&
-        plan->publisher->review.held == 0)
+    /* With --keep, an incomplete list or offers held for review, fc_list_import deletes nothing
+     * whatever the limit is. */
+    const bool max_delete_would_help = counts->gone > counts->deleted && !plan->keep &&
+                                       list->failed == 0 && !list->lacks_pages &&
+                                       plan->publisher->review.held == 0;
+    if (max_delete_would_help)
         fc_cli_note(cli,
                     "kept %" PRIu64 " %s that the list no longer has. If it is complete, add "
                     "--max-delete %" PRIu64,
@@ -192,10 +208,11 @@ enum fc_exit fc_saved_list_import(struct fc_cli *cli, struct fc_saved_list *save
                                   struct fc_harvest plan, const struct fc_audience *audience,
                                   bool forces)
 {
-    const struct fc_catalogue nothing = {0};
-    struct import import = {cli, saved,
+    const struct fc_catalogue no_catalogue = {0};
+    struct import import = {.cli = cli,
+                            .saved = saved,
                             .report = {.publisher = plan.publisher,
-                                       .catalogue = &nothing,
+                                       .catalogue = &no_catalogue,
                                        .list = &saved->list,
                                        .name = saved->path,
                                        .dry_run = plan.dry_run}};

@@ -1,4 +1,5 @@
-/* A price list in files, as `fedcat import` and `fedcat convert` read it. */
+/* A price list that was saved to one or more files, as `fedcat import` and `fedcat convert` read
+ * it. */
 #ifndef FC_NODE_CMD_CATALOGUE_INGEST_SAVED_LIST_H
 #define FC_NODE_CMD_CATALOGUE_INGEST_SAVED_LIST_H
 
@@ -22,14 +23,15 @@ enum fc_exit fc_saved_list_add(struct fc_cli *cli, struct fc_saved_list *saved, 
 /* Lets the conversion reuse the documents of unchanged rows. Not for restricted offers. */
 void fc_saved_list_use_cache(const struct fc_cli *cli, struct fc_saved_list *saved);
 
-/* Makes the documents, once all files are added. */
+/* Fills `saved->documents`, once all files are added. */
 enum fc_exit fc_saved_list_convert(struct fc_cli *cli, struct fc_saved_list *saved,
                                    bool audience_stated);
 
 /* Prints the records that failed, and the list's notes. */
 void fc_saved_list_print(const struct fc_cli *cli, const struct fc_saved_list *saved);
 
-/* Publishes the documents as `plan` says, prints the result and returns the exit status. */
+/* Publishes the documents as `plan` says, prints the result and returns the exit status. With
+ * `forces`, it also publishes a list that the checks in guard.h would refuse. */
 enum fc_exit fc_saved_list_import(struct fc_cli *cli, struct fc_saved_list *saved,
                                   struct fc_harvest plan, const struct fc_audience *audience,
                                   bool forces);

@@ -10,6 +10,10 @@
 #include "node/ingest/harvest/restore_risks.h"
 #include "store/core/rules/section.h"
 
+/* Names of steps, for fc_copy_is_done. The marks in the new home are derived from these texts. */
+static const char entries_step[] = "entries";
+static const char whole_move_step[] = "everything";
+
 static enum fc_err add_entry_key(void *keys, const struct fc_message_entry *entry)
 {
     return fc_harvest_keys_add(keys, &entry->entry.key_hash);
@@ -20,8 +24,8 @@ static enum fc_err add_offer_key(void *keys, const struct fc_own_offer *offer)
     return add_entry_key(keys, &offer->entry);
 }
 
-/* Within a step that was interrupted, or that left something behind, the new feed itself says what
- * must not be copied. */
+/* Lists the keys that the new feed has, or has deleted. A step that was interrupted, or that left
+ * something behind, runs again, and must not copy those keys a second time. */
 static enum fc_err list_used_keys(struct fc_copy *copy)
 {
     struct fc_publisher *publisher = copy->publisher;
@@ -38,40 +42,45 @@ static enum fc_err list_used_keys(struct fc_copy *copy)
 
 /* -- public entries ---------------------------------------------------------------------------- */
 
-/* The entries that carry the old governors' rules are theirs, whoever has published them. */
+/* Entries that carry pieces of the old federation's rules belong to its governors, whoever has
+ * published them, and are not copied. */
 static bool is_members_own(const struct fc_message_entry *entry)
 {
     struct fc_hash piece;
     return !fc_carrier_piece(entry->entry.key, &piece);
 }
 
-static enum fc_err copy_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
+static enum fc_err copy_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err read_err,
                               struct fc_span document)
 {
     struct fc_copy *copy = ctx;
     if (fc_harvest_keys_have(&copy->used_keys, &entry->entry.key_hash))
         return FC_OK;
-    if (entry->hidden || held == FC_E_WITHHELD || held == FC_E_MISSING || held == FC_E_CORRUPT)
-        return fc_copy_leave_entry(copy, entry, held);
-    if (held != FC_OK)
-        return held;
+    if (entry->hidden || read_err == FC_E_WITHHELD || read_err == FC_E_MISSING ||
+        read_err == FC_E_CORRUPT)
+        return fc_copy_leave_entry(copy, entry, read_err);
+    if (read_err != FC_OK)
+        return read_err;
     return fc_copy_add(copy, &entry->entry, document, &copy->mover->counts.entries);
 }
 
 static enum fc_err copy_entries(struct fc_copy *copy)
 {
-    const struct fc_client_documents wanted = {&copy->mover->old_id, is_members_own, copy,
-                                               copy_entry};
+    const struct fc_client_documents wanted = {.participant = &copy->mover->old_id,
+                                               .is_wanted = is_members_own,
+                                               .ctx = copy,
+                                               .each = copy_entry};
     const size_t left_before = copy->left_count;
-    if (fc_copy_is_done(copy, "entries", ""))
+    if (fc_copy_is_done(copy, entries_step, ""))
         return FC_OK;
     enum fc_err err = fc_copy_begin(copy, NULL);
     if (err == FC_OK)
         err = fc_client_documents(copy->move->origin.client, &wanted);
     err = fc_copy_end(copy, err, &copy->mover->counts.entries);
-    if (err != FC_OK || copy->left_count > left_before)
+    const bool has_left_entries = copy->left_count > left_before;
+    if (err != FC_OK || has_left_entries)
         return err;
-    return fc_copy_set_done(copy, "entries", "");
+    return fc_copy_set_done(copy, entries_step, "");
 }
 
 /* -- the whole feed ---------------------------------------------------------------------------- */
@@ -92,7 +101,7 @@ static bool ends_in_foreign_head(const struct fc_ledger *ledger,
     return false;
 }
 
-/* Says why, if nothing at all may be copied. */
+/* Returns false, and tells the user why, if nothing at all may be copied. */
 static bool may_copy(struct fc_copy *copy, const struct fc_message_participant *old)
 {
     const struct fc_origin *origin = &copy->move->origin;
@@ -136,11 +145,12 @@ static enum fc_err run_steps(struct fc_copy *copy)
     if (err != FC_OK || copy->left_count > 0 || copy->has_unknown_sources || !copy->publisher)
         return err;
     copy->mover->state = FC_MOVER_MOVED;
-    return fc_copy_set_done(copy, "everything", "");
+    return fc_copy_set_done(copy, whole_move_step, "");
 }
 
-/* Either node may have failed, and only that one has more to say than the error's own text. */
-static enum fc_exit fail(const struct fc_copy *copy, enum fc_err err)
+/* The error may come from the old node or the new one. Only the one that failed has details, so the
+ * new node is asked if the old one gives just the error's general text. */
+static enum fc_exit report_failure(const struct fc_copy *copy, enum fc_err err)
 {
     struct fc_cli *cli = copy->move->cli;
     const char *reason = fc_client_explain(copy->move->origin.client, err);
@@ -155,15 +165,15 @@ enum fc_exit fc_move_copy(struct fc_move *move, struct fc_client *client, struct
 {
     struct fc_copy copy = {.move = move, .mover = mover};
     struct fc_publisher publisher;
-    if (mover->state == FC_MOVER_ADMITTED && fc_copy_is_done(&copy, "everything", ""))
+    if (mover->state == FC_MOVER_ADMITTED && fc_copy_is_done(&copy, whole_move_step, ""))
         mover->state = FC_MOVER_MOVED;
     fc_move_print_heading(move, mover);
     if (mover->state == FC_MOVER_MOVED || mover->state == FC_MOVER_BLOCKED)
         return FC_EXIT_OK;
 
     if (mover->state == FC_MOVER_ADMITTED) {
-        const struct fc_publisher_options key = {.as = mover->key_name};
-        if (fc_publisher_open(move->cli, client, &key, &publisher) != FC_OK)
+        const struct fc_publisher_options options = {.as = mover->key_name};
+        if (fc_publisher_open(move->cli, client, &options, &publisher) != FC_OK)
             return move->cli->status;
         copy.publisher = &publisher;
     }
@@ -171,7 +181,7 @@ enum fc_exit fc_move_copy(struct fc_move *move, struct fc_client *client, struct
     const enum fc_err err = status == FC_EXIT_OK ? run_steps(&copy) : FC_OK;
     fc_move_print_counts(move, mover);
     if (err != FC_OK)
-        status = fail(&copy, err);
+        status = report_failure(&copy, err);
     if (copy.publisher)
         fc_publisher_close(&publisher);
     free(copy.used_keys.list);
