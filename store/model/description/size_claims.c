@@ -1,3 +1,9 @@
+/* Compares a size with its service by reducing both to "claims". A claim is one stated fact: a kind
+ * and the hash of a text, such as SITE and "DE". The service's claims are kept as a sorted array.
+ * A size adds something if it has a claim that is not in that array. For example, a size hosted in
+ * Germany and France adds "a site's country" to a service that is hosted only in Germany.
+ *
+ * Categories are compared separately, because a narrower or a broader one is allowed. */
 #include "store/model/description/size_claims.h"
 
 #include <stdlib.h>
@@ -7,8 +13,17 @@
 #include "store/util/sorted.h"
 #include "store/util/text/words.h"
 
-enum claim_kind { PROVIDER, PARTY, SITE, LAW, LEFTOVER, CATEGORY, BROADER_CATEGORY };
+enum claim_kind {
+    PROVIDER,
+    PARTY, /* another company that is involved, such as a parent or a subcontractor */
+    SITE,
+    LAW,
+    LEFTOVER, /* text about hosting or jurisdiction that was not understood */
+    CATEGORY,
+    BROADER_CATEGORY, /* an ancestor of one of the service's categories */
+};
 
+/* Claims are compared with memcmp, so the struct must have no padding. */
 struct claim {
     uint8_t kind;
     struct fc_hash text;
@@ -51,8 +66,9 @@ static bool has_claim(struct fc_span claims, struct claim claim)
            bsearch(&claim, claims.data, claims.len / sizeof claim, sizeof claim, compare_claims);
 }
 
-/* `known` has the claims of the service if `about` is a size, and is otherwise empty. */
-static void list_claims(const struct fc_description *about, struct fc_span known,
+/* Lists all claims but the categories. If `about` is a size, `service_claims` has the claims of its
+ * service. If `about` is the service itself, `service_claims` is empty. */
+static void list_claims(const struct fc_description *about, struct fc_span service_claims,
                         struct fc_buf *claims)
 {
     for (uint32_t i = 0; i < about->providers.count; i++) {
@@ -60,11 +76,11 @@ static void list_claims(const struct fc_description *about, struct fc_span known
         if (provider->iri)
             add_claim(claims, PROVIDER, provider->iri);
         /* A member may be stated under several of its names, of which the service has only one. */
-        const bool is_known =
-            provider->member && has_claim(known, claim_of(PROVIDER, provider->member));
-        if (provider->member && known.len == 0)
+        const bool service_has_member =
+            provider->member && has_claim(service_claims, claim_of(PROVIDER, provider->member));
+        if (provider->member && service_claims.len == 0)
             add_claim(claims, PROVIDER, provider->member);
-        for (uint32_t k = 0; !is_known && k < provider->names.count; k++)
+        for (uint32_t k = 0; !service_has_member && k < provider->names.count; k++)
             add_company(claims, PROVIDER, provider->names.items[k].text);
     }
     for (uint32_t i = 0; i < about->jurisdictions.count; i++) {
@@ -115,7 +131,8 @@ void fc_service_claims(const struct fc_description *service, struct fc_buf *clai
                                               sizeof(struct claim), compare_claims);
 }
 
-/* A narrower or a broader category is related. A service that names none rules out none. */
+/* A category is related if it is one of the service's, or narrower or broader than one of them. If
+ * the service has no category, every category is related. */
 static bool is_related(struct fc_span claims, const struct fc_code *category)
 {
     if (has_claim(claims, claim_of(CATEGORY, NULL)) ||
@@ -129,26 +146,28 @@ static bool is_related(struct fc_span claims, const struct fc_code *category)
 enum fc_err fc_size_addition(struct fc_span claims, const struct fc_description *size,
                              const char **addition)
 {
-    static const char *const names[] = {[PROVIDER] = "a provider",
-                                        [PARTY] = "a party",
-                                        [SITE] = "a site's country",
-                                        [LAW] = "a country's law",
-                                        [LEFTOVER] = "text that is not understood"};
-    struct fc_buf own = {0};
-    list_claims(size, claims, &own);
-    /* A full list of leftovers may have been cut. */
-    const bool is_whole = size->not_understood.count < FC_UNREAD_LISTED_MAX && !size->links_cut;
-    *addition = is_whole ? NULL : names[LEFTOVER];
-    for (size_t at = 0; !*addition && at < own.len; at += sizeof(struct claim)) {
+    static const char *const addition_texts[] = {[PROVIDER] = "a provider",
+                                                 [PARTY] = "a party",
+                                                 [SITE] = "a site's country",
+                                                 [LAW] = "a country's law",
+                                                 [LEFTOVER] = "text that is not understood"};
+    struct fc_buf size_claims = {0};
+    list_claims(size, claims, &size_claims);
+    /* If the list of leftovers is full, or some links were not followed, the size may state things
+     * that are not among its claims. That counts as an addition. */
+    const bool is_fully_read =
+        size->not_understood.count < FC_UNREAD_LISTED_MAX && !size->links_cut;
+    *addition = is_fully_read ? NULL : addition_texts[LEFTOVER];
+    for (size_t at = 0; !*addition && at < size_claims.len; at += sizeof(struct claim)) {
         struct claim claim;
-        memcpy(&claim, own.data + at, sizeof claim);
+        memcpy(&claim, size_claims.data + at, sizeof claim);
         if (!has_claim(claims, claim))
-            *addition = names[claim.kind];
+            *addition = addition_texts[claim.kind];
     }
     for (uint32_t i = 0; !*addition && i < size->categories.count; i++)
         if (!is_related(claims, size->categories.items[i].code))
             *addition = "an unrelated category";
-    const enum fc_err err = fc_buf_check(&own);
-    fc_buf_finish(&own);
+    const enum fc_err err = fc_buf_check(&size_claims);
+    fc_buf_finish(&size_claims);
     return err;
 }
