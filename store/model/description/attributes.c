@@ -194,10 +194,9 @@ static struct fc_attribute_value read_quantity(enum fc_attribute attribute, stru
         amount > units[definition->unit].most)
         return (struct fc_attribute_value){0};
     const double steps = amount * units[definition->unit].steps;
-    return (struct fc_attribute_value){.is_known = true,
-                                       .steps = (uint32_t)(definition->lower_is_better
-                                                               ? ceil(steps - rounding)
-                                                               : floor(steps + rounding))};
+    const double whole_steps =
+        definition->lower_is_better ? ceil(steps - rounding) : floor(steps + rounding);
+    return (struct fc_attribute_value){.is_known = true, .steps = (uint32_t)whole_steps};
 }
 
 /* -- codes ------------------------------------------------------------------------------------- */
@@ -293,9 +292,9 @@ static struct fc_attribute_value read_code(enum fc_attribute attribute, struct f
 struct fc_attribute_value fc_attribute_read(enum fc_attribute attribute, struct fc_span text,
                                             struct fc_span unit)
 {
-    return fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY
-               ? read_quantity(attribute, text, unit)
-               : read_code(attribute, text);
+    if (fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY)
+        return read_quantity(attribute, text, unit);
+    return read_code(attribute, text);
 }
 
 const char *fc_attribute_text(enum fc_attribute attribute, const struct fc_attribute_value *value,

@@ -95,9 +95,9 @@ enum fc_err fc_inheritance_pack(const struct fc_document *service, struct fc_buf
     const struct fc_stmt_node *credential = service->about.credential;
     struct fc_stmt_node root = *service->about.node;
     struct fc_arena arena = {0};
-    const enum fc_err err = !credential || add_credential(&arena, credential, &root)
-                                ? fc_graft_pack(&service->statements, &root, passes_on, out)
-                                : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (!credential || add_credential(&arena, credential, &root))
+        err = fc_graft_pack(&service->statements, &root, passes_on, out);
     fc_arena_finish(&arena);
     return err;
 }

@@ -131,10 +131,10 @@ void fc_origin_marks_from_text(const char *text, struct fc_origin_marks *out)
 {
     const size_t count = strlen(text + 1) / (2 * sizeof out->items[0]);
     out->names_provider = text[0] == '+';
-    out->count = count <= FC_ORIGIN_MARKS_MAX && fc_unhex(text + 1, (uint8_t *)out->items,
-                                                          count * sizeof out->items[0]) == FC_OK
-                     ? (uint32_t)count
-                     : 0;
+    const bool is_valid =
+        count <= FC_ORIGIN_MARKS_MAX &&
+        fc_unhex(text + 1, (uint8_t *)out->items, count * sizeof out->items[0]) == FC_OK;
+    out->count = is_valid ? (uint32_t)count : 0;
 }
 
 void fc_origin_marks_of_signer(const struct fc_hash *id, struct fc_span name, struct fc_span url,

@@ -104,11 +104,11 @@ void fc_dated_prices_sort(struct fc_dated_prices *prices)
 const struct fc_price_values *fc_dated_prices_find(const struct fc_dated_prices *prices,
                                                    uint32_t doc)
 {
+    if (prices->count == 0)
+        return NULL;
     const struct fc_dated_price wanted = {.doc = doc};
     const struct fc_dated_price *found =
-        prices->count > 0
-            ? bsearch(&wanted, prices->items, prices->count, sizeof wanted, compare_docs)
-            : NULL;
+        bsearch(&wanted, prices->items, prices->count, sizeof wanted, compare_docs);
     return found ? &found->values : NULL;
 }
 

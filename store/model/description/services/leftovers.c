@@ -128,8 +128,9 @@ static const char *name_of(struct fc_describer *describer, const struct fc_walk_
 
 static enum fc_place_hint hint_of(struct fc_describer *describer, const struct fc_walk_step *step)
 {
-    return is_place_property(step->object->property) ? FC_HINT_PLACE
-                                                     : fc_place_hint(name_of(describer, step));
+    if (is_place_property(step->object->property))
+        return FC_HINT_PLACE;
+    return fc_place_hint(name_of(describer, step));
 }
 
 /* Whether a text says that there is no such place, or is a number or a web address instead. */

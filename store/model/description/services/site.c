@@ -58,12 +58,15 @@ static bool read_point(struct fc_describer *describer, const struct fc_desc_node
         !fc_desc_has(node, FC_PROP_LATITUDE))
         return false;
     struct fc_desc_object *link = find_member(node, "geo");
-    link = link ? link : find_member(node, "gps");
+    if (!link)
+        link = find_member(node, "gps");
     const struct fc_desc_node *holder = link ? fc_desc_node_of(describer, link) : node;
-    const bool is_read =
-        holder ? read_angle(describer, find_member(holder, "latitude"), &out->latitude) &&
-                     read_angle(describer, find_member(holder, "longitude"), &out->longitude)
-               : read_pair(fc_desc_scalar(describer, link), out);
+    bool is_read;
+    if (holder)
+        is_read = read_angle(describer, find_member(holder, "latitude"), &out->latitude) &&
+                  read_angle(describer, find_member(holder, "longitude"), &out->longitude);
+    else
+        is_read = read_pair(fc_desc_scalar(describer, link), out);
     return is_read && fabs(out->latitude) <= 90 && fabs(out->longitude) <= 180 &&
            (out->latitude != 0 || out->longitude != 0);
 }

@@ -26,9 +26,9 @@ static enum fc_err add_quantity(struct fc_search_run *part,
 {
     const uint8_t number = fc_attributes[filter->attribute].number;
     struct fc_docs *matches = fc_docs_create();
-    enum fc_err err =
-        matches ? fc_run_filter_term(part, FC_FILTER_ATTRIBUTE, fc_span(&number, 1), matches)
-                : FC_E_NOMEM;
+    if (!matches)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_filter_term(part, FC_FILTER_ATTRIBUTE, fc_span(&number, 1), matches);
     if (err == FC_OK)
         err = fc_run_narrow(part, fc_column_of_attribute(filter->attribute),
                             fc_column_of_steps(filter->low), fc_column_of_steps(filter->high),
@@ -160,15 +160,16 @@ static enum fc_err add_matches(struct fc_search_run *part, const void *ctx, stru
         const struct fc_filter_item item = fc_variant_item(text);
         return fc_run_item(part, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
     }
-    if (term->field == FC_QUERY_NEAR)
-        return fc_circle_read(text, &circle) && circle.has_centre
-                   ? fc_run_tested_terms(part, FC_FILTER_POINT, is_in_circle, &circle, docs)
-                   : FC_OK;
+    if (term->field == FC_QUERY_NEAR) {
+        if (!fc_circle_read(text, &circle) || !circle.has_centre)
+            return FC_OK;
+        return fc_run_tested_terms(part, FC_FILTER_POINT, is_in_circle, &circle, docs);
+    }
     if (!fc_attribute_filter_read(fc_field_attribute(term->field), text, &filter))
         return FC_OK;
-    return fc_attributes[filter.attribute].type == FC_ATTRIBUTE_QUANTITY
-               ? add_quantity(part, &filter, docs)
-               : fc_run_tested_terms(part, FC_FILTER_ATTRIBUTE, has_code, &filter, docs);
+    if (fc_attributes[filter.attribute].type == FC_ATTRIBUTE_QUANTITY)
+        return add_quantity(part, &filter, docs);
+    return fc_run_tested_terms(part, FC_FILTER_ATTRIBUTE, has_code, &filter, docs);
 }
 
 enum fc_err fc_run_machine_filter(struct fc_search_run *part, const struct fc_query_term *term,

@@ -112,9 +112,9 @@ static enum fc_err add_lists_of(const struct list_test *test, struct fc_search_r
                                 struct fc_docs *docs)
 {
     struct fc_docs *entries = fc_docs_create();
-    enum fc_err err =
-        entries ? fc_run_tested_terms(holder, FC_FILTER_LIST_CHECK, is_in_date, test, entries)
-                : FC_E_NOMEM;
+    if (!entries)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_tested_terms(holder, FC_FILTER_LIST_CHECK, is_in_date, test, entries);
     if (err == FC_OK)
         fc_docs_and(entries, holder->seen);
     for (struct fc_doc_walk walk = {.docs = entries}; err == FC_OK && fc_doc_walk_next(&walk);)
@@ -128,16 +128,18 @@ static enum fc_err add_in_date(struct fc_search_run *part, bool accepts_imports,
                                struct fc_docs *docs)
 {
     const struct list_test test = {part, accepts_imports};
-    const enum fc_err err = add_lists_of(&test, part, docs);
-    return err == FC_OK && part->view > 0 ? add_lists_of(&test, fc_run_public(part), docs) : err;
+    enum fc_err err = add_lists_of(&test, part, docs);
+    if (err == FC_OK && part->view > 0)
+        err = add_lists_of(&test, fc_run_public(part), docs);
+    return err;
 }
 
 enum fc_err fc_run_stale_lists(struct fc_search_run *part, struct fc_docs *docs)
 {
     struct fc_docs *listed = fc_docs_create(), *in_date = fc_docs_create();
-    enum fc_err err = listed && in_date
-                          ? fc_run_filter_term(part, FC_FILTER_LIST, fc_span("", 0), listed)
-                          : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (listed && in_date)
+        err = fc_run_filter_term(part, FC_FILTER_LIST, fc_span("", 0), listed);
     if (err == FC_OK && fc_docs_count(listed) > 0) {
         err = add_in_date(part, true, in_date);
         fc_docs_minus(listed, in_date);

@@ -198,14 +198,19 @@ enum fc_err fc_run_price_filter(struct fc_search_run *run, const struct fc_query
     struct fc_price_range price;
     struct budget budget;
     uint32_t months[2];
-    if (term->field == FC_QUERY_MONTHLY)
-        return read_budget(run, term, &budget) ? add_within_budget(run, &budget, docs) : FC_OK;
-    if (term->field == FC_QUERY_MIN_TERM)
-        return fc_range_months_read(text, &months[0], &months[1])
-                   ? add_term_range(run, months, docs)
-                   : FC_OK;
-    return fc_range_price_read(text, &price) ? add_price_range(run, &price, docs)
-                                             : fc_run_price_class(run, text, docs);
+    if (term->field == FC_QUERY_MONTHLY) {
+        if (!read_budget(run, term, &budget))
+            return FC_OK;
+        return add_within_budget(run, &budget, docs);
+    }
+    if (term->field == FC_QUERY_MIN_TERM) {
+        if (!fc_range_months_read(text, &months[0], &months[1]))
+            return FC_OK;
+        return add_term_range(run, months, docs);
+    }
+    if (fc_range_price_read(text, &price))
+        return add_price_range(run, &price, docs);
+    return fc_run_price_class(run, text, docs);
 }
 
 /* -- offers that these filters cannot judge ---------------------------------------------------- */
@@ -244,9 +249,10 @@ enum fc_err fc_run_with_monthly_in(struct fc_search_run *part, const void *ranks
     uint8_t key[1 + sizeof(uint32_t)] = {FC_QUERY_MONTHLY};
     memcpy(key + 1, ranks, sizeof(uint32_t));
     struct fc_docs *matches = fc_docs_create();
-    const enum fc_err err = matches ? fc_run_cached_filter(part, fc_span(key, sizeof key),
-                                                           add_stored_monthly_in, ranks, matches)
-                                    : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (matches)
+        err = fc_run_cached_filter(part, fc_span(key, sizeof key), add_stored_monthly_in, ranks,
+                                   matches);
     return add_corrected(part, err, matches, has_monthly_in, ranks, docs);
 }
 

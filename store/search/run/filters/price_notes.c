@@ -25,12 +25,13 @@ static void write_rates_note(const struct fc_exchange *exchange, struct fc_query
     note->meant = "fedcat source add " FC_RATES_URL;
     if (exchange->state == FC_EXCHANGE_STALE_SOURCE)
         note->meant = "fedcat source run";
+    const char *reason = "the exchange rates are stale";
+    if (exchange->state == FC_EXCHANGE_MISSING)
+        reason = "there are no exchange rates";
     (void)snprintf(note->text, sizeof note->text,
                    "costs in other currencies are not converted, because %s; the node's operator "
                    "can fetch them with: %s",
-                   exchange->state == FC_EXCHANGE_MISSING ? "there are no exchange rates"
-                                                          : "the exchange rates are stale",
-                   note->meant);
+                   reason, note->meant);
 }
 
 enum fc_err fc_price_notes_add_rates(struct fc_search_run *run)

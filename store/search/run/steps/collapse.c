@@ -38,8 +38,9 @@ static struct group *slot_of(const struct fc_collapsed *collapsed, uint64_t key)
 static bool grow(struct fc_collapsed *collapsed)
 {
     enum { FIRST_CAPACITY = 4096 };
-    struct fc_collapsed larger = {.capacity = collapsed->capacity > 0 ? 4 * collapsed->capacity
-                                                                      : FIRST_CAPACITY};
+    struct fc_collapsed larger = {.capacity = FIRST_CAPACITY};
+    if (collapsed->capacity > 0)
+        larger.capacity = 4 * collapsed->capacity;
     larger.groups = calloc(larger.capacity, sizeof *larger.groups);
     if (!larger.groups)
         return false;
@@ -84,7 +85,8 @@ static enum fc_err is_newer(struct fc_search_run *run, uint32_t doc, uint32_t ot
     enum fc_err err = FC_OK;
     if (fc_run_part_of(run, doc) != fc_run_part_of(run, other)) {
         err = fc_run_arrival(run, doc, &arrival);
-        err = err == FC_OK ? fc_run_arrival(run, other, &other_arrival) : err;
+        if (err == FC_OK)
+            err = fc_run_arrival(run, other, &other_arrival);
     }
     *out = arrival > other_arrival;
     return err;
@@ -101,8 +103,10 @@ static enum fc_err add_doc(struct grouper *grouper, uint32_t doc, uint32_t gener
         return FC_OK;
     }
     enum fc_err err = find_feed(grouper, generation);
-    if (err != FC_OK || (2 * collapsed->count >= collapsed->capacity && !grow(collapsed)))
-        return err != FC_OK ? err : FC_E_NOMEM;
+    if (err != FC_OK)
+        return err;
+    if (2 * collapsed->count >= collapsed->capacity && !grow(collapsed))
+        return FC_E_NOMEM;
     const uint64_t key = (grouper->feed ^ value) | (uint64_t)1 << 63;
     const uint32_t outdated =
         grouper->outdated && fc_docs_has(grouper->outdated, doc) ? 1U << 31 : 0;
@@ -149,8 +153,10 @@ static enum fc_err locate_facets(struct grouper *grouper, struct member *member)
     if (grouper->facets.len == 0 || grouper->facets_page != page) {
         const struct fc_index_key key = fc_facet_columns_key(member->doc);
         const enum fc_err err = fc_run_get(grouper->part, &key, &grouper->facets);
-        if (err != FC_OK || !fc_facet_columns_valid(grouper->facets))
-            return err == FC_OK || err == FC_E_MISSING ? FC_E_CORRUPT : err;
+        if (err != FC_OK)
+            return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+        if (!fc_facet_columns_valid(grouper->facets))
+            return FC_E_CORRUPT;
         grouper->facets_page = page;
     }
     member->row = grouper->facets;
@@ -225,24 +231,27 @@ static enum fc_err add_matches(struct grouper *grouper, struct fc_docs *docs)
             fc_column_pending_value(pending, grouper->column),
             monthly_of(grouper, pending->doc, fc_column_pending_value(pending, FC_COLUMN_MONTHLY)));
     }
-    return err == FC_OK ? add_merged(grouper, docs) : err;
+    if (err != FC_OK)
+        return err;
+    return add_merged(grouper, docs);
 }
 
 static enum fc_err add_part(struct fc_collapsed *collapsed, struct fc_search_run *part)
 {
     struct fc_docs *docs = fc_docs_copy(part->found), *outdated = fc_docs_create();
+    const bool is_by_service = fc_query_collapse(part->query) == FC_COLLAPSE_SERVICE;
     struct grouper grouper = {.collapsed = collapsed,
                               .part = part,
-                              .column = fc_query_collapse(part->query) == FC_COLLAPSE_SERVICE
-                                            ? FC_COLUMN_SERVICE
-                                            : FC_COLUMN_PROVIDER};
+                              .column = is_by_service ? FC_COLUMN_SERVICE : FC_COLUMN_PROVIDER};
     enum fc_err err = docs && outdated ? fc_run_outdated(part, docs, outdated) : FC_E_NOMEM;
     if (err == FC_OK)
         err = fc_dated_prices_get(part, &grouper.dated);
     if (err == FC_OK) {
         fc_dated_prices_sort(part->dated_prices);
-        grouper.outdated = fc_docs_count(outdated) > 0 ? outdated : NULL;
-        grouper.dated = fc_docs_count(grouper.dated->docs) > 0 ? grouper.dated : NULL;
+        if (fc_docs_count(outdated) > 0)
+            grouper.outdated = outdated;
+        if (fc_docs_count(grouper.dated->docs) == 0)
+            grouper.dated = NULL;
         err = add_matches(&grouper, docs);
     }
     fc_docs_destroy(docs);
