@@ -125,10 +125,11 @@ static void put_plan(struct fc_json *json, const struct fc_price_plan *plan, int
     fc_json_bool(json, "free", fc_price_plan_is_free(plan));
     put_flag(json, "trial", fc_price_plan_is_trial(plan));
     put_flag(json, "interruptible", fc_price_plan_is_interruptible(plan));
-    if (!fc_days_have(plan->days, today))
+    if (!fc_days_have(plan->days, today)) {
+        const bool has_ended = plan->days.last < today;
         put_text(json, "state",
-                 fc_desc_validity_name(plan->days.last < today ? FC_VALIDITY_EXPIRED
-                                                               : FC_VALIDITY_NOT_YET));
+                 fc_desc_validity_name(has_ended ? FC_VALIDITY_EXPIRED : FC_VALIDITY_NOT_YET));
+    }
     put_places(json, plan->places);
     put_charges(json, plan, false);
     put_charges(json, plan, true);

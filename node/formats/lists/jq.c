@@ -105,8 +105,10 @@ enum fc_err fc_jq_run(const struct fc_jq_run *run, struct fc_error *error)
     enum fc_err err = fc_buf_check(&program);
     if (err == FC_OK) {
         err = fc_program_run_confined(&confined, &output, &messages, &fault);
-        err = err == FC_OK ? deliver(run, fc_buf_span(&output), error)
-                           : explain(err, &fault, fc_buf_span(&messages), error);
+        if (err == FC_OK)
+            err = deliver(run, fc_buf_span(&output), error);
+        else
+            err = explain(err, &fault, fc_buf_span(&messages), error);
     }
     fc_buf_finish(&program);
     fc_buf_finish(&output);

@@ -109,10 +109,11 @@ static const char *collection_of(const char *name, json value)
         return fc_json_get(value, "productSpecCharacteristic") ? NULL : name;
     const bool is_price =
         strcmp(name, "productOfferingPrice") == 0 || strcmp(name, "bundledPopRelationship") == 0;
-    return is_price && !fc_json_get(value, "price") && !fc_json_get(value, "priceType") &&
-                   !fc_json_get(value, "bundledPopRelationship")
-               ? "productOfferingPrice"
-               : NULL;
+    if (!is_price)
+        return NULL;
+    const bool is_complete = fc_json_get(value, "price") || fc_json_get(value, "priceType") ||
+                             fc_json_get(value, "bundledPopRelationship");
+    return is_complete ? NULL : "productOfferingPrice";
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by DEPTH_MAX */
@@ -179,9 +180,9 @@ static json find_node(const struct reader *reader, const char *name)
 static enum fc_err add_node(struct reader *reader, const char *name, json node)
 {
     struct fc_hash hash;
-    return !name || find_node(reader, name) ? FC_OK
-                                            : fc_hash_map_add(&reader->nodes, name_key(name, &hash),
-                                                              (const void *)&node, sizeof node);
+    if (!name || find_node(reader, name))
+        return FC_OK;
+    return fc_hash_map_add(&reader->nodes, name_key(name, &hash), (const void *)&node, sizeof node);
 }
 
 static json node_or_self(const struct reader *reader, json value)
@@ -393,10 +394,13 @@ static enum fc_err add_catalogue(struct reader *reader, json catalogue, unsigned
 static json provider_of(json node, json catalogue)
 {
     static const char *const names[] = {"provider", "seller", "offeredBy", "publisher"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        if (member(catalogue, names[i]) || member(node, names[i]))
-            return member(catalogue, names[i]) ? member(catalogue, names[i])
-                                               : member(node, names[i]);
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        json provider = member(catalogue, names[i]);
+        if (!provider)
+            provider = member(node, names[i]);
+        if (provider)
+            return provider;
+    }
     const bool is_company = has_type(node, "Organization") || has_type(node, "Corporation") ||
                             has_type(node, "LocalBusiness");
     return is_company ? node : NULL;

@@ -277,8 +277,9 @@ static enum fc_err on_result(void *ctx, const char *tag, const struct fc_json_va
     const struct fc_json_value *value = fc_json_at(result, 1);
     if (strcmp(tag, "row") == 0) {
         list->machines += fc_json_as_bool(fc_json_at(result, 2));
-        return list->is_register ? add_register_row(reader, value)
-                                 : add_row(reader, ++list->records, value);
+        if (list->is_register)
+            return add_register_row(reader, value);
+        return add_row(reader, ++list->records, value);
     }
     if (strcmp(tag, "dated") == 0)
         return set_date(reader, text_at(result, 1));
@@ -310,8 +311,10 @@ static enum fc_err on_result(void *ctx, const char *tag, const struct fc_json_va
 
 static struct fc_table_row *row_numbered(struct reader *reader, uint32_t number)
 {
-    return number >= 2 && number - 2 < reader->table.row_count ? &reader->table.rows[number - 2]
-                                                               : NULL;
+    enum { FIRST_DATA_ROW = 2 }; /* a sheet counts from 1, and begins with its headings */
+    if (number < FIRST_DATA_ROW || number - FIRST_DATA_ROW >= reader->table.row_count)
+        return NULL;
+    return &reader->table.rows[number - FIRST_DATA_ROW];
 }
 
 static void settle_as_failed(struct reader *reader, struct fc_table_row *row, const char *text)

@@ -151,6 +151,7 @@ enum fc_err fc_response_normalise(struct fc_span bytes, bool accepts_table, stru
     if (fc_workbook_detect(bytes) || !fc_archive_detect(bytes))
         return add_file(&normaliser, &(struct fc_unpacked){.bytes = bytes});
     const enum fc_err err = fc_archive_read("", bytes, add_file, &normaliser, error);
-    return err == FC_OK && normaliser.files == 0 ? fc_error_set(error, FC_E_FORMAT, "it is empty")
-                                                 : err;
+    if (err == FC_OK && normaliser.files == 0)
+        return fc_error_set(error, FC_E_FORMAT, "it is empty");
+    return err;
 }

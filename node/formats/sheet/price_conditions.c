@@ -70,8 +70,9 @@ void fc_sheet_set_conditions(struct fc_sheet_model *model, struct fc_sheet_node 
 
 const char *fc_sheet_amount_of(const struct fc_sheet_node *node)
 {
-    return fc_sheet_conditions_of(node).is_lowest ? find_decimal(node)->text
-                                                  : fc_sheet_property_text(node, " price ");
+    if (fc_sheet_conditions_of(node).is_lowest)
+        return find_decimal(node)->text;
+    return fc_sheet_property_text(node, " price ");
 }
 
 const char *fc_sheet_with_conditions(struct fc_sheet_model *model, const char *charge,
@@ -88,6 +89,7 @@ const char *fc_sheet_with_conditions(struct fc_sheet_model *model, const char *c
 
 const char *fc_sheet_render_fee(const struct fc_sheet_node *node)
 {
-    return fc_sheet_is_once(fc_sheet_property_text(node, " unitText ")) ? fc_sheet_amount_of(node)
-                                                                        : "";
+    if (fc_sheet_is_once(fc_sheet_property_text(node, " unitText ")))
+        return fc_sheet_amount_of(node);
+    return "";
 }

@@ -125,6 +125,7 @@ struct fc_span fc_sheet_price_remainder(struct fc_span text)
 {
     struct fc_sheet_price price;
     /* A whole price may have what counts as a sign elsewhere, as in "+ 19 % VAT". */
-    return fc_sheet_split_price(text, &price) ? fc_span_str("")
-                                              : fc_sheet_remainder(text, is_price);
+    if (fc_sheet_split_price(text, &price))
+        return fc_span_str("");
+    return fc_sheet_remainder(text, is_price);
 }

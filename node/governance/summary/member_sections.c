@@ -61,9 +61,11 @@ static bool refuse(struct fc_member_section *section, enum fc_issuers_state stat
 bool fc_member_section_parse(struct fc_member_section *section, struct fc_span data)
 {
     struct fc_error error = {.text = "out of memory"};
-    const enum fc_err err = section->kind == FC_SECTION_MIRRORS
-                                ? fc_mirrors_parse(data, &section->mirrors, &error)
-                                : fc_identities_parse(data, &section->identities, &error);
+    enum fc_err err;
+    if (section->kind == FC_SECTION_MIRRORS)
+        err = fc_mirrors_parse(data, &section->mirrors, &error);
+    else
+        err = fc_identities_parse(data, &section->identities, &error);
     section->state = FC_ISSUERS_READY;
     section->count = section->mirrors.count + section->identities.count;
     return err == FC_OK || refuse(section, FC_ISSUERS_MALFORMED, error.text);
@@ -106,8 +108,9 @@ bool fc_member_section_fetch_in_force(struct fc_member_section *section, struct 
 const struct fc_hash *fc_member_section_participant(const struct fc_member_section *section,
                                                     uint32_t index)
 {
-    return section->kind == FC_SECTION_MIRRORS ? &section->mirrors.items[index].issuer.participant
-                                               : &section->identities.items[index].participant;
+    if (section->kind == FC_SECTION_MIRRORS)
+        return &section->mirrors.items[index].issuer.participant;
+    return &section->identities.items[index].participant;
 }
 
 void fc_member_section_write_item(const struct fc_member_section *section, uint32_t index,
@@ -175,10 +178,9 @@ static bool has_item(const struct fc_member_section *other, const struct fc_memb
     const struct fc_hash *id = fc_member_section_participant(section, index);
     struct fc_buf wanted = {0}, found = {0};
     const struct fc_member_identity *identity = fc_identities_of(&other->identities, id);
-    const struct fc_mirror *mirror =
-        section->kind == FC_SECTION_MIRRORS
-            ? fc_mirrors_find(&other->mirrors, id, section->mirrors.items[index].list_key)
-            : NULL;
+    const struct fc_mirror *mirror = NULL;
+    if (section->kind == FC_SECTION_MIRRORS)
+        mirror = fc_mirrors_find(&other->mirrors, id, section->mirrors.items[index].list_key);
     fc_member_section_write_item(section, index, &wanted);
     if (identity)
         fc_member_identity_write(identity, &found);

@@ -158,10 +158,12 @@ static void put_parameter(struct fc_html_page *page, const char *name, const cha
     fc_buf_text(&page->main, "<dd>");
     fc_api_schema_put_text(page, fc_json_get_text(parameter, "description"));
     fc_api_schema_put_details(page, schema);
-    if (explode && fc_json_get(schema, "items"))
-        fc_markup(&page->main, NULL, "<p class=\"small muted\">%s</p>\n",
-                  fc_json_as_bool(explode) ? "Repeat the parameter for each value."
-                                           : "Separate values with commas.");
+    if (explode && fc_json_get(schema, "items")) {
+        const char *advice = "Separate values with commas.";
+        if (fc_json_as_bool(explode))
+            advice = "Repeat the parameter for each value.";
+        fc_markup(&page->main, NULL, "<p class=\"small muted\">%s</p>\n", advice);
+    }
     fc_api_schema_put_values(page, "Example", fc_json_get(parameter, "example"));
     fc_buf_text(&page->main, "</dd>\n");
 }

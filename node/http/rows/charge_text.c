@@ -67,12 +67,16 @@ static const char *per_period(struct fc_row_builder *builder, const char *price,
                               const struct fc_charge *charge)
 {
     static const char *const periods[] = {"year", "month", "week", "day", "hour", NULL};
+    static const char period_letters[] = "YMWDH";
     const int at = fc_span_index(fc_span_str(charge->period), periods);
     if (charge->parts.periods == 1)
         return per_unit(builder, price, charge->period);
-    return fc_row_join(builder, price, " / ",
-                       at >= 0 ? fc_row_duration_text(builder, charge->parts.periods, "YMWDH"[at])
-                               : fc_row_copy_text(builder, charge->parts.period_text));
+    const char *duration;
+    if (at >= 0)
+        duration = fc_row_duration_text(builder, charge->parts.periods, period_letters[at]);
+    else
+        duration = fc_row_copy_text(builder, charge->parts.period_text);
+    return fc_row_join(builder, price, " / ", duration);
 }
 
 static const char *with_unit(struct fc_row_builder *builder, const char *price,
@@ -118,9 +122,10 @@ static const char *tier_range_text(struct fc_row_builder *builder, const struct 
     const char *to = isfinite(tier->to) ? bound_text(builder, charge, tier->to) : NULL;
     if (from && to)
         return tier->from == tier->to ? to : fc_row_join(builder, from, " – ", to);
+    if (to && is_of_months)
+        return fc_row_format_message(builder, "price.first", to);
     if (to)
-        return is_of_months ? fc_row_format_message(builder, "price.first", to)
-                            : fc_row_join(builder, "≤", " ", to);
+        return fc_row_join(builder, "≤", " ", to);
     if (from && is_of_months)
         return fc_row_format_message(builder, "price.after", from);
     return from ? fc_row_join(builder, "≥", " ", from) : NULL;
@@ -155,9 +160,10 @@ static const char *rate_text(struct fc_row_builder *builder, const struct fc_cha
                             fc_row_money_text(builder, charge->max_value, charge->currency));
     else if (charge->is_from)
         price = fc_row_format_message(builder, "price.from", price);
-    return in_brackets(builder, with_unit(builder, price, charge),
-                       charge->tier_count > 0 ? tier_range_text(builder, charge, charge->tiers)
-                                              : NULL);
+    const char *range = NULL;
+    if (charge->tier_count > 0)
+        range = tier_range_text(builder, charge, charge->tiers);
+    return in_brackets(builder, with_unit(builder, price, charge), range);
 }
 
 const char *fc_row_charge_text(struct fc_row_builder *builder, const struct fc_charge *charge,

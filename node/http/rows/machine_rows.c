@@ -77,13 +77,13 @@ void fc_row_variant_of(struct fc_row_builder *builder)
     const struct fc_description *description = builder->description;
     const char *key = description->variant_of;
     const struct fc_desc_strings linked = description->assembled_from;
+    if (!key)
+        return;
     bool is_key = false;
-    for (uint32_t i = 0; key && i < linked.count; i++)
+    for (uint32_t i = 0; i < linked.count; i++)
         is_key |= strcmp(linked.items[i], key) == 0;
-    if (key)
-        fc_row_add(builder, (struct fc_row_item){
-                                .text = description->service_name ? description->service_name : key,
-                                .href = is_key && builder->feed
-                                            ? fc_row_entry_path(builder, builder->feed, key)
-                                            : NULL});
+    struct fc_row_item item = {.text = description->service_name ? description->service_name : key};
+    if (is_key && builder->feed)
+        item.href = fc_row_entry_path(builder, builder->feed, key);
+    fc_row_add(builder, item);
 }

@@ -30,9 +30,9 @@ static const char *dated(struct fc_row_builder *builder, const char *key, int32_
 
 static const char *places_text(struct fc_row_builder *builder, struct fc_price_places places)
 {
-    return places.count > 0
-               ? fc_row_format_places(builder, (struct fc_desc_strings){places.items, places.count})
-               : NULL;
+    if (places.count == 0)
+        return NULL;
+    return fc_row_format_places(builder, (struct fc_desc_strings){places.items, places.count});
 }
 
 static const char *term_text(struct fc_row_builder *builder, uint32_t months)
@@ -66,15 +66,14 @@ static const char *conditions_text(struct fc_row_builder *builder, const struct 
                                    int32_t today)
 {
     const uint32_t months = fc_price_plan_min_term(plan);
+    const bool ends_later = plan->days.last < INT32_MAX && plan->days.last >= today;
     const char *const parts[] = {
         fc_price_plan_is_trial(plan) ? message(builder, "price.trial") : NULL,
         fc_price_plan_is_interruptible(plan) ? message(builder, "price.interruptible") : NULL,
         options_text(builder, plan),
         places_text(builder, plan->places),
         months > 0 ? term_text(builder, months) : NULL,
-        plan->days.last < INT32_MAX && plan->days.last >= today
-            ? dated(builder, "rule.until", plan->days.last)
-            : NULL,
+        ends_later ? dated(builder, "rule.until", plan->days.last) : NULL,
     };
     const char *text = NULL;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
@@ -87,17 +86,18 @@ static const char *name_of(const struct fc_price_plan *plan)
     if (plan->name || plan->count > 1)
         return plan->name;
     const struct fc_charge *charge = plan->charges[0];
-    return fc_price_compare_texts(charge->name, charge->conditions.option) == 0 ? NULL
-                                                                                : charge->name;
+    if (fc_price_compare_texts(charge->name, charge->conditions.option) == 0)
+        return NULL;
+    return charge->name;
 }
 
 /* A plan may be named after its place. */
 static const char *join_unless_equal(struct fc_row_builder *builder, const char *name,
                                      const char *conditions)
 {
-    return fc_price_compare_texts(name, conditions) == 0
-               ? name
-               : fc_row_join(builder, name, " · ", conditions);
+    if (fc_price_compare_texts(name, conditions) == 0)
+        return name;
+    return fc_row_join(builder, name, " · ", conditions);
 }
 
 static void add_plan(struct fc_row_builder *builder, const struct fc_price_plan *plan,

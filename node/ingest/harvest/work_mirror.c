@@ -158,6 +158,7 @@ enum fc_err fc_work_mirror(struct fc_harvest_work *work)
     list->kept_rows = result.kept;
     work->deletion.too_many = result.too_many;
     fc_work_count_list_failures(work);
-    return work->options->dry_run ? fc_crawl_discard(&work->download.crawl)
-                                  : save_outcome(work, &result);
+    if (work->options->dry_run)
+        return fc_crawl_discard(&work->download.crawl);
+    return save_outcome(work, &result);
 }

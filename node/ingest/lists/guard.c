@@ -120,14 +120,15 @@ static enum fc_err refuse_conflicts(const struct check *check, struct fc_error *
     const uint64_t count = check->counts[is_other ? OTHER_LIST : LOSES_PRICE];
     if (count == 0)
         return FC_OK;
+    const char *advice = "";
+    if (is_import && is_other)
+        advice = ". If a source reads this list, use fedcat source run instead";
     return fc_error_set(error, FC_E_FORMAT,
                         "nothing was changed, because it would %s %" PRIu64 " %s%s. Give this "
                         "list its own keys with --base, or replace them with %s%s",
                         is_other ? "replace" : "drop the prices of", count,
                         count == 1 ? "entry" : "entries", is_other ? " of another list" : "", force,
-                        is_import && is_other
-                            ? ". If a source reads this list, use fedcat source run instead"
-                            : "");
+                        advice);
 }
 
 enum fc_err fc_list_guard_check(const struct fc_list_guard *guard, bool *may_replace,

@@ -23,9 +23,11 @@ enum fc_err fc_list_convert_saved(struct fc_price_list *list, bool audience_stat
                                   struct fc_rdf *documents, struct fc_error *error)
 {
     const struct fc_list_sink sink = {documents, keep_document, audience_stated};
-    const enum fc_err err = list->settings.mapping
-                                ? fc_mapped_list_read(list, true, &sink, error)
-                                : fc_listed_offers_read(list, NULL, &sink, error);
+    enum fc_err err;
+    if (list->settings.mapping)
+        err = fc_mapped_list_read(list, true, &sink, error);
+    else
+        err = fc_listed_offers_read(list, NULL, &sink, error);
     fc_rdf_sort(documents);
     return err;
 }
@@ -51,11 +53,12 @@ static bool is_of_list(const struct search *search, const char *key, struct fc_s
     const bool is_size =
         about->variant_of &&
         strcmp(about->variant_of, service ? service : search->list->service_key) == 0;
-    const bool is_same = search->list_key && about->list
-                             ? strcmp(search->list_key, about->list) == 0
-                             : !search->list_key && !about->list &&
-                                   fc_sheet_listed_document(content) &&
-                                   (is_size || (!service && !search->list->service_key[0]));
+    const bool has_service = service || search->list->service_key[0];
+    bool is_same = false;
+    if (search->list_key && about->list)
+        is_same = strcmp(search->list_key, about->list) == 0;
+    else if (!search->list_key && !about->list)
+        is_same = fc_sheet_listed_document(content) && (is_size || !has_service);
     fc_document_finish(&document);
     return is_same && !(service && strcmp(key, service) == 0);
 }
@@ -91,9 +94,9 @@ static enum fc_err find_gone(const struct fc_harvest *plan, const struct fc_pric
                             list->settings.url ? fc_list_key(list->settings.url, key) : NULL,
                             0,
                             plan->deleted};
-    const enum fc_err err = list->prefix[0] || search.list_key
-                                ? fc_held_entries(plan->publisher, check_entry, &search)
-                                : FC_OK;
+    enum fc_err err = FC_OK;
+    if (list->prefix[0] || search.list_key)
+        err = fc_held_entries(plan->publisher, check_entry, &search);
     fc_harvest_names_sort(plan->deleted);
     counts->gone = plan->deleted->count;
     counts->held = counts->gone + search.delivered;

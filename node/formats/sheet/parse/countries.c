@@ -58,7 +58,9 @@ bool fc_sheet_parse_country(const struct fc_sheet_item *item, struct fc_sheet_st
  * plain literal it would be ignored, whereas it must count as a law of unknown country. */
 bool fc_sheet_country_as_text(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
 {
-    *value = item->field == FC_COL_LAW ? new_country(item, item->text)
-                                       : fc_sheet_literal(item->text, "", "");
+    if (item->field == FC_COL_LAW)
+        *value = new_country(item, item->text);
+    else
+        *value = fc_sheet_literal(item->text, "", "");
     return true;
 }

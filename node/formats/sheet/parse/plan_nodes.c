@@ -96,11 +96,12 @@ struct fc_sheet_node *fc_sheet_plan_node(struct fc_sheet_model *model,
         add_term(model, node, plan->min_term);
     for (size_t i = 0; i < plan->place_count; i++)
         fc_sheet_add_text(model, node, SCHEMA "eligibleRegion", plan->places[i]);
-    for (size_t i = 1; i < plan->charge_count; i++)
-        fc_sheet_add_statement(model, node,
-                               plan->charges[i].role == FC_SHEET_OPTIONAL ? SCHEMA "addOn"
-                                                                          : SCHEMA
-                                   "priceSpecification",
-                               fc_sheet_link_to(fc_sheet_charge_node(model, &plan->charges[i])));
+    for (size_t i = 1; i < plan->charge_count; i++) {
+        const struct fc_sheet_charge *charge = &plan->charges[i];
+        const char *predicate =
+            charge->role == FC_SHEET_OPTIONAL ? SCHEMA "addOn" : SCHEMA "priceSpecification";
+        fc_sheet_add_statement(model, node, predicate,
+                               fc_sheet_link_to(fc_sheet_charge_node(model, charge)));
+    }
     return node;
 }

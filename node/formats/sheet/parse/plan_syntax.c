@@ -35,8 +35,9 @@ static size_t range_separator_length(struct fc_span text)
         return strlen("–");
     struct fc_span rest = fc_span_from(text, 1);
     const struct fc_span word = fc_span_take(&rest, ' ');
-    return text.data[0] == ' ' && rest.len > 0 && fc_service_word_is(word, "until") ? word.len + 2
-                                                                                    : 0;
+    if (text.data[0] == ' ' && rest.len > 0 && fc_service_word_is(word, "until"))
+        return word.len + 2; /* with the space on each side */
+    return 0;
 }
 
 static bool is_empty_or_equal(const char *text, const char *other)

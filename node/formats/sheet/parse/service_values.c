@@ -121,8 +121,11 @@ void fc_sheet_copy_hidden_details(struct fc_sheet_model *model, enum fc_sheet_fi
     /* A node with the same name is taken to be an edit of the old one. Fees have no names,
      * and the plan under "Price" needs none. */
     const struct fc_sheet_statement *before = fc_sheet_label(old), *after = fc_sheet_label(added);
-    const bool is_same = before && after ? strcmp(before->text, after->text) == 0
-                                         : !before && !after && added->has_price_column;
+    bool is_same;
+    if (before && after)
+        is_same = strcmp(before->text, after->text) == 0;
+    else
+        is_same = !before && !after && added->has_price_column;
     if (field != FC_COL_SETUP_FEE && !is_same)
         return;
 

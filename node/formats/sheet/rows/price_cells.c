@@ -199,9 +199,10 @@ static struct fc_sheet_node *plan_as_text(const struct fc_sheet_item *item,
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", value);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText",
                       first_stated(note->unit, defaults->unit, ""));
-    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "eligibleRegion",
-                      note->country ? note->country
-                                    : fc_sheet_possible_place(model, NULL, item->text));
+    const char *place = note->country;
+    if (!place)
+        place = fc_sheet_possible_place(model, NULL, item->text);
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "eligibleRegion", place);
     return node;
 }
 

@@ -232,11 +232,14 @@ static void add_listed_markers(struct fc_sheet_reading *reading, enum fc_sheet_f
 static bool may_remove_markers(const struct fc_sheet_reading *reading, enum fc_sheet_field_id field)
 {
     const bool is_export = fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
-    for (size_t i = 0; i < reading->slot_count; i++)
-        if (reading->merged.has_column[i] &&
-            (is_export ? reading->slots[i].field == field
-                       : fc_sheet_states_countries(reading->slots[i].field)))
+    for (size_t i = 0; i < reading->slot_count; i++) {
+        if (!reading->merged.has_column[i])
+            continue;
+        if (is_export && reading->slots[i].field == field)
             return true;
+        if (!is_export && fc_sheet_states_countries(reading->slots[i].field))
+            return true;
+    }
     return false;
 }
 
