@@ -1,13 +1,19 @@
 # The program fedcat. Everything but its main is a library, so that tests reach it.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c)
-list(FILTER sources EXCLUDE REGEX "/node/main\\.c$")
+list(FILTER sources EXCLUDE REGEX "/node/(main|http/v1/compile)\\.c$")
 add_library(fc_node STATIC ${sources})
 if((FEDCAT_SANITIZE OR FEDCAT_TSAN) AND NOT FEDCAT_FUZZ)
     # Optimising these would take longer than the tests spend in them.
     list(FILTER sources EXCLUDE REGEX "/node/formats/")
     set_source_files_properties(${sources} PROPERTIES COMPILE_OPTIONS -O0)
 endif()
-set(openapi ${CMAKE_CURRENT_SOURCE_DIR}/http/v1/openapi.json)
+# The description of the API, with its shared parts copied to where they are used.
+add_executable(fc-openapi http/v1/compile.c)
+target_link_libraries(fc-openapi PRIVATE fc_json)
+set(openapi_source ${CMAKE_CURRENT_SOURCE_DIR}/http/v1/openapi.json)
+set(openapi ${CMAKE_CURRENT_BINARY_DIR}/openapi.json)
+add_custom_command(OUTPUT ${openapi} COMMAND fc-openapi ${openapi_source} ${openapi}
+                   DEPENDS fc-openapi ${openapi_source} VERBATIM)
 set_source_files_properties(http/v1/openapi.c PROPERTIES OBJECT_DEPENDS ${openapi}
                             COMPILE_DEFINITIONS FC_OPENAPI="${openapi}")
 fc_compile_tables(formats/convert/iso/mapping.c inspire_themes)

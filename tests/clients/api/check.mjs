@@ -8,6 +8,7 @@ import { closed, closedResponses } from "./closed.mjs";
 import { Examples } from "./examples.mjs";
 import { Parameters } from "./parameters.mjs";
 import { lenient, Released } from "./released.mjs";
+import { served } from "./source.mjs";
 import { undeclared } from "./undeclared.mjs";
 
 const [base, scratch, sources] = process.argv.slice(2);
@@ -17,7 +18,11 @@ const ajv = new Ajv2020({ strict: false, allErrors: true });
 addFormats(ajv);
 ajv.addSchema(closed(description), "api");
 const faults = closedResponses(description).map((place) => `${place}: a response must allow new fields`);
-const examples = new Examples(description);
+const sourcePath = `${sources}/http/v1/openapi.json`;
+const source = JSON.parse(readFileSync(sourcePath, "utf8"));
+const isCurrent = JSON.stringify(served(source)) === JSON.stringify(description);
+if (!isCurrent) faults.push("the node does not serve what openapi.json says; build it first");
+const examples = new Examples(served(source));
 // The descriptions of the releases, by commit. Each lists what was dropped since because it was wrong.
 // /v1/changes still streams on request (client.mjs), but the stream is described at /v1/changes/stream.
 const stream = "get /v1/changes, 200: has no text/event-stream";
@@ -414,10 +419,9 @@ function wrong(schema, value) {
   const validate = ajv.compile(local);
   return validate(value) ? undefined : ajv.errorsText(validate.errors);
 }
-const place = `${sources}/http/v1/openapi.json`;
-const mend = process.env.FEDCAT_GOLDEN_WRITE === "1" && readFileSync(place, "utf8") === written; // else build first
+const mend = process.env.FEDCAT_GOLDEN_WRITE === "1" && isCurrent;
 faults.push(...examples.faults(wrong, mend));
-if (mend) writeFileSync(place, `${JSON.stringify(description, null, 2)}\n`);
+if (mend) writeFileSync(sourcePath, `${JSON.stringify(source, null, 2)}\n`);
 for (const [name, schema] of Object.entries(description.components.schemas))
   if (/"default":/.test(JSON.stringify(schema))) faults.push(`${name}: with a default, generated clients cannot do without the field`);
 for (const id of Object.keys(asked))
