@@ -1,16 +1,15 @@
 /* Saves a screenshot of a page, for tests/tools/screenshots. It scrolls to the element TOP and
  * waits for the element READY; both are CSS selectors.
- *   argv: URL TOP READY FILE */
+ *   argv: URL TOP READY FILE HEIGHT */
 import { chromium } from "playwright-core";
 
-const [url, top, ready, path] = process.argv.slice(2);
+const [url, top, ready, path, height] = process.argv.slice(2);
 const browser = await chromium.launch({
   executablePath: "/usr/bin/chromium-headless-shell",
   args: ["--no-sandbox", "--disable-gpu"],
 });
 const page = await browser.newPage({
-  viewport: { width: 1280, height: 860 },
-  deviceScaleFactor: 0.75,
+  viewport: { width: 1280, height: Number(height) },
   colorScheme: "light",
   locale: "en-GB",
   reducedMotion: "reduce",
