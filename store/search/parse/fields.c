@@ -243,6 +243,12 @@ bool fc_query_has_field(const struct fc_query *query, enum fc_query_field field)
     return false;
 }
 
+bool fc_query_is_about_law(const struct fc_query *query)
+{
+    return fc_query_has_field(query, FC_QUERY_JURISDICTION) ||
+           fc_query_has_field(query, FC_QUERY_JURISDICTION_ONLY);
+}
+
 bool fc_query_has_word(struct fc_span value)
 {
     struct fc_word_reader reader = fc_word_reader(value);

@@ -218,10 +218,7 @@ enum fc_query_match fc_query_match_of(enum fc_query_field field, struct fc_span 
 /* The same for a value that was typed rather than chosen: a place is also found by its words. */
 enum fc_query_match fc_query_typed_match(enum fc_query_field field, struct fc_span value);
 bool fc_query_has_field(const struct fc_query *query, enum fc_query_field field); /* in any term */
-static inline bool fc_query_is_about_law(const struct fc_query *query)
-{
-    return fc_query_has_field(query, FC_QUERY_JURISDICTION) || fc_query_has_field(query, FC_QUERY_JURISDICTION_ONLY);
-}
+bool fc_query_is_about_law(const struct fc_query *query);
 /* Set `currency` and `unstated` from their values as typed. False: the value is not valid. */
 bool fc_query_set_currency(struct fc_query *query, struct fc_span code);
 bool fc_query_set_unstated(struct fc_query *query, struct fc_span filter);
