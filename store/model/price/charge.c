@@ -24,14 +24,20 @@ const char *fc_tax_name(enum fc_tax tax)
 int32_t fc_day_of(uint64_t now_ms)
 {
     const uint64_t day = now_ms / DAY_MS;
-    return now_ms == 0 || day > INT32_MAX ? INT32_MAX : (int32_t)day;
+    if (now_ms == 0 || day > INT32_MAX)
+        return INT32_MAX;
+    return (int32_t)day;
 }
 
 struct fc_days fc_charge_days(const struct fc_charge *charge)
 {
     const struct fc_price_conditions *conditions = &charge->conditions;
-    return (struct fc_days){conditions->valid_from ? conditions->first_day : INT32_MIN,
-                            conditions->valid_until ? conditions->last_day : INT32_MAX};
+    struct fc_days days = FC_ALL_DAYS;
+    if (conditions->valid_from)
+        days.first = conditions->first_day;
+    if (conditions->valid_until)
+        days.last = conditions->last_day;
+    return days;
 }
 
 const char *fc_charge_amount_text(const struct fc_charge *charge, char out[FC_CHARGE_AMOUNT_BYTES])
@@ -46,13 +52,15 @@ const char *fc_charge_amount_text(const struct fc_charge *charge, char out[FC_CH
 
 int fc_price_compare_texts(const char *a, const char *b)
 {
-    return a && b ? strcmp(a, b) : !a - !b;
+    if (a && b)
+        return strcmp(a, b);
+    return FC_PRICE_ORDER(a == NULL, b == NULL);
 }
 
 int fc_charge_compare_kinds(const struct fc_charge *a, const struct fc_charge *b)
 {
     if (!a->amount != !b->amount)
-        return a->amount ? -1 : 1;
+        return FC_PRICE_ORDER(a->amount == NULL, b->amount == NULL);
     if (a->role != b->role)
         return (int)a->role - (int)b->role;
     if (a->type != b->type)

@@ -65,11 +65,14 @@ struct fc_price_conditions {
     bool is_doubtful;          /* something else was not, so it gives no monthly cost */
 };
 
-/* Where the document states a charge. Those of one group form plans together. */
+/* Where the document states a charge. Each plan or bundle that it states is a group, and the prices
+ * outside them are one more. Only charges of the same group can be in one plan. */
 struct fc_charge_origin {
     uint32_t group, position;
     const char *plan_name;
-    bool is_loose; /* the document does not say that the group's charges add up */
+    /* The document does not say that the group's charges add up, so those of one kind, such as
+     * "10 a month" and "100 a year", are taken as alternatives. */
+    bool is_loose;
 };
 
 struct fc_charge {
@@ -92,8 +95,8 @@ struct fc_charge {
     double value, max_value;
     const char *unit; /* what is counted: "GB", "use", "user", or as written */
     struct fc_price_unit_parts parts;
-    const char *period; /* from "second" to "year" */
-    enum fc_price_unit per;
+    const char *period;     /* from "second" to "year" */
+    enum fc_price_unit per; /* the unit in which the filter `price:` compares it */
 
     const struct fc_price_tier *tiers; /* in ascending order; set by fc_price_merge_charges */
     uint32_t tier_count;
@@ -112,7 +115,7 @@ struct fc_days fc_charge_days(const struct fc_charge *charge);
 
 static inline bool fc_charge_is_due(const struct fc_charge *charge)
 {
-    return charge->role <= FC_CHARGE_LIST_PRICE;
+    return charge->role == FC_CHARGE_DUE || charge->role == FC_CHARGE_LIST_PRICE;
 }
 
 /* Whether it is a number that is, or may be, above zero. */
@@ -121,11 +124,13 @@ static inline bool fc_charge_has_cost(const struct fc_charge *charge)
     return charge->is_number && (charge->value > 0 || charge->is_from);
 }
 
-/* Charges are of one kind if they have the same role and type, and count the same thing. */
+/* Returns 0 for charges of one kind: they have the same role and type, and count the same thing.
+ * The period is no part of the kind. Charges without an amount sort last. */
 int fc_charge_compare_kinds(const struct fc_charge *a, const struct fc_charge *b);
 
 int fc_price_compare_texts(const char *a, const char *b); /* strcmp, with NULL last */
 
+/* Compares two numbers, flags or pointers, and gives -1, 0 or 1. */
 #define FC_PRICE_ORDER(a, b) (((a) > (b)) - ((a) < (b)))
 
 #endif

@@ -15,7 +15,7 @@
 struct choice {
     uint32_t first, count; /* in the sorted charges */
     uint32_t slot;
-    double sum;
+    double sum; /* INFINITY if an amount is not a number, so that known prices are preferred */
 };
 
 enum slot_type { FIXED, OPTION, KIND };
@@ -36,7 +36,9 @@ static int compare_slots(const struct fc_charge *a, const struct fc_charge *b)
         return (int)type - (int)slot_type_of(b);
     if (type == OPTION)
         return fc_price_compare_texts(a->conditions.option_name, b->conditions.option_name);
-    return type == KIND ? fc_charge_compare_kinds(a, b) : 0;
+    if (type == KIND)
+        return fc_charge_compare_kinds(a, b);
+    return 0; /* all fixed charges share one slot, of which they are the only choice */
 }
 
 static int compare_choices(const void *left, const void *right)
@@ -46,8 +48,9 @@ static int compare_choices(const void *left, const void *right)
     const int order = compare_slots(a, b);
     if (order != 0 || slot_type_of(a) == FIXED)
         return order;
-    return slot_type_of(a) == OPTION ? strcmp(a->conditions.option, b->conditions.option)
-                                     : FC_PRICE_ORDER(a, b);
+    if (slot_type_of(a) == OPTION)
+        return strcmp(a->conditions.option, b->conditions.option);
+    return FC_PRICE_ORDER(a, b); /* each loose charge is a choice of its own */
 }
 
 static int compare_addresses(const void *left, const void *right)
@@ -76,6 +79,15 @@ static uint32_t list_choices(struct fc_plan_draft all, struct choice *choices, u
     return count;
 }
 
+/* The choice for a slot in the plan that is made for `choices[chosen]`. */
+static const struct choice *choice_for(uint32_t slot, const struct choice *choices,
+                                       const uint32_t *cheapest, uint32_t chosen)
+{
+    if (slot == choices[chosen].slot)
+        return &choices[chosen];
+    return &choices[cheapest[slot]];
+}
+
 void fc_plan_drafts_add_choices(struct fc_pricing *pricing, struct fc_plan_drafts *drafts,
                                 struct fc_plan_draft all)
 {
@@ -95,12 +107,12 @@ void fc_plan_drafts_add_choices(struct fc_pricing *pricing, struct fc_plan_draft
         struct fc_plan_draft draft = {.days = all.days, .place = all.place};
         uint32_t capacity = 0;
         for (uint32_t slot = 0; slot < slots; slot++)
-            capacity += choices[slot == choices[i].slot ? i : cheapest[slot]].count;
+            capacity += choice_for(slot, choices, cheapest, i)->count;
         draft.charges = (const struct fc_charge **)fc_pricing_alloc(pricing, capacity, bytes);
         if (!draft.charges || !fc_pricing_spend(pricing, capacity))
             return;
         for (uint32_t slot = 0; slot < slots; slot++) {
-            const struct choice *choice = &choices[slot == choices[i].slot ? i : cheapest[slot]];
+            const struct choice *choice = choice_for(slot, choices, cheapest, i);
             for (uint32_t k = 0; k < choice->count; k++)
                 draft.charges[draft.count++] = all.charges[choice->first + k];
         }

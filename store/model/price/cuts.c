@@ -8,11 +8,12 @@ static void add_cut(struct fc_pricing *pricing, struct fc_price_cuts *cuts, int3
     if (at < cuts->count && cuts->days[at] == day)
         return;
     if (cuts->count == FC_PRICE_DATES_MAX) {
-        pricing->is_cut = true;
+        pricing->is_over_limit = true;
         return;
     }
-    memmove(cuts->days + at + 1, cuts->days + at, (cuts->count++ - at) * sizeof *cuts->days);
+    memmove(cuts->days + at + 1, cuts->days + at, (cuts->count - at) * sizeof *cuts->days);
     cuts->days[at] = day;
+    cuts->count++;
 }
 
 void fc_price_cuts_add(struct fc_pricing *pricing, struct fc_price_cuts *cuts, struct fc_days days)
@@ -25,6 +26,10 @@ void fc_price_cuts_add(struct fc_pricing *pricing, struct fc_price_cuts *cuts, s
 
 struct fc_days fc_price_cuts_period(const struct fc_price_cuts *cuts, uint32_t number)
 {
-    return (struct fc_days){number > 0 ? cuts->days[number - 1] : INT32_MIN,
-                            number < cuts->count ? cuts->days[number] - 1 : INT32_MAX};
+    struct fc_days days = FC_ALL_DAYS;
+    if (number > 0)
+        days.first = cuts->days[number - 1];
+    if (number < cuts->count)
+        days.last = cuts->days[number] - 1;
+    return days;
 }

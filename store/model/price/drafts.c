@@ -32,7 +32,9 @@ static int compare_by_place(const void *left, const void *right)
     int order = compare_charges(a, b);
     if (order == 0)
         order = fc_price_compare_texts(a->place, b->place);
-    return order != 0 ? order : FC_PRICE_ORDER(a->days.first, b->days.first);
+    if (order == 0)
+        order = FC_PRICE_ORDER(a->days.first, b->days.first);
+    return order;
 }
 
 /* Drafts that compare equal differ only in their named places. */
@@ -43,16 +45,22 @@ static int compare_periods(const struct fc_plan_draft *a, const struct fc_plan_d
         order = FC_PRICE_ORDER(a->days.first, b->days.first);
     if (order == 0)
         order = FC_PRICE_ORDER(a->days.last, b->days.last);
-    return order != 0 ? order : !a->place - !b->place;
+    if (order == 0)
+        order = FC_PRICE_ORDER(a->place == NULL, b->place == NULL);
+    return order;
 }
 
 static int compare_by_period(const void *left, const void *right)
 {
     const struct fc_plan_draft *a = left, *b = right;
-    const int order = compare_periods(a, b);
-    return order != 0 ? order : fc_price_compare_texts(a->place, b->place);
+    int order = compare_periods(a, b);
+    if (order == 0)
+        order = fc_price_compare_texts(a->place, b->place);
+    return order;
 }
 
+/* A group is cut at the dates of all its charges, so a plan comes in pieces if another plan's price
+ * starts or ends during it. This joins such pieces again. */
 static void join_periods(struct fc_plan_drafts *drafts)
 {
     uint32_t kept = 1;
@@ -81,9 +89,9 @@ struct ranked_plan {
 static int compare_plans(const void *left, const void *right)
 {
     const struct ranked_plan *a = left, *b = right;
-    int order = (int)b->is_free - (int)a->is_free;
+    int order = FC_PRICE_ORDER(!a->is_free, !b->is_free);
     if (order == 0)
-        order = !a->main.charge - !b->main.charge;
+        order = FC_PRICE_ORDER(a->main.charge == NULL, b->main.charge == NULL);
     if (order == 0 && a->main.charge && b->main.charge) {
         order = FC_PRICE_ORDER(a->main.rank, b->main.rank);
         if (order == 0)
@@ -91,7 +99,9 @@ static int compare_plans(const void *left, const void *right)
     }
     if (order == 0)
         order = fc_price_compare_texts(a->plan.name, b->plan.name);
-    return order != 0 ? order : FC_PRICE_ORDER(a->position, b->position);
+    if (order == 0)
+        order = FC_PRICE_ORDER(a->position, b->position);
+    return order;
 }
 
 struct fc_price_plans fc_plan_drafts_join(struct fc_pricing *pricing, struct fc_plan_drafts drafts)
@@ -107,6 +117,8 @@ struct fc_price_plans fc_plan_drafts_join(struct fc_pricing *pricing, struct fc_
     if (!ranked || !plans || !places)
         return (struct fc_price_plans){0};
 
+    /* Drafts that differ only in their place are now neighbours, so a plan's places are a slice of
+     * `places`. */
     for (uint32_t i = 0; i < drafts.count; i++) {
         const struct fc_plan_draft *draft = &drafts.items[i];
         places[i] = draft->place;

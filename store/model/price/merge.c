@@ -6,9 +6,11 @@
 
 #include "store/model/price/pricing.h"
 
+enum { LONE_CHARGES = 0 }; /* the pool of all charges that are alone in their groups */
+
 struct entry {
     struct fc_charge *charge;
-    uint32_t pool; /* 0 if it is alone in its group, else the group plus 1 */
+    uint32_t pool; /* LONE_CHARGES, or the group plus 1. Only charges of one pool can merge */
 };
 
 static int compare_places(struct fc_price_places a, struct fc_price_places b)
@@ -54,7 +56,9 @@ static int compare_entries(const void *left, const void *right)
         order = FC_PRICE_ORDER(a->value, b->value);
     if (order == 0)
         order = fc_price_compare_texts(a->name, b->name);
-    return order != 0 ? order : FC_PRICE_ORDER(a->origin.position, b->origin.position);
+    if (order == 0)
+        order = FC_PRICE_ORDER(a->origin.position, b->origin.position);
+    return order;
 }
 
 static bool have_same_band(const struct fc_charge *a, const struct fc_charge *b)
@@ -66,17 +70,19 @@ static bool have_same_band(const struct fc_charge *a, const struct fc_charge *b)
 /* Whether `b` makes `a` redundant, as its gross amount or as a repetition among loose prices. */
 static bool is_replaced_by(const struct fc_charge *a, const struct fc_charge *b)
 {
-    const double highest_tax = 1.3;
+    /* No VAT in the EU reaches 30 %, so a larger difference means that it is another price. */
+    const double highest_gross_to_net = 1.3;
     if (fc_price_compare_texts(a->origin.plan_name, b->origin.plan_name) != 0 ||
         fc_price_compare_texts(a->name, b->name) != 0 || !have_same_band(a, b))
         return false;
     if (a->conditions.tax == FC_TAX_EXCLUDED && b->conditions.tax == FC_TAX_INCLUDED)
-        return a->is_number && b->is_number && b->value <= a->value * highest_tax;
+        return a->is_number && b->is_number && b->value <= a->value * highest_gross_to_net;
     return a->origin.is_loose && fc_price_compare_texts(a->amount, b->amount) == 0 &&
            fc_price_compare_texts(a->max_amount, b->max_amount) == 0 && a->is_from == b->is_from &&
            a->conditions.tax == b->conditions.tax;
 }
 
+/* What was not understood of a part must not be lost when that part is merged away. */
 static void take_doubts(struct fc_charge *charge, const struct fc_charge *from)
 {
     charge->conditions.is_void |= from->conditions.is_void;
@@ -97,17 +103,26 @@ static uint32_t drop_redundant(struct entry *entries, uint32_t count)
 
 /* -- tiers ------------------------------------------------------------------------------------- */
 
+static bool is_exact_amount(const struct fc_charge *charge)
+{
+    return charge->is_number && !charge->is_from;
+}
+
 /* Whether `next` is the tier after `previous`. A rate without a band continues a free allowance. */
 static bool is_next_tier(const struct entry *previous, const struct entry *next)
 {
     const struct fc_charge *a = previous->charge, *b = next->charge;
     const struct fc_price_band *before = &a->conditions.band, *after = &b->conditions.band;
-    if (before->basis == FC_BAND_NONE || !isfinite(before->to) || !a->is_number || !b->is_number ||
-        a->is_from || b->is_from || compare_conditions(previous, next) != 0 ||
-        (a->value > 0 && a->conditions.tax != b->conditions.tax))
+    if (before->basis == FC_BAND_NONE || !isfinite(before->to))
         return false;
+    if (!is_exact_amount(a) || !is_exact_amount(b) || compare_conditions(previous, next) != 0)
+        return false;
+    /* A free tier is the same with and without tax. */
+    if (a->value > 0 && a->conditions.tax != b->conditions.tax)
+        return false;
+    /* A lone rate without a band is a plan of its own, beside the free one. */
     if (after->basis == FC_BAND_NONE)
-        return a->value == 0 && next->pool > 0;
+        return a->value == 0 && next->pool != LONE_CHARGES;
     return after->basis == before->basis && after->unit == before->unit &&
            after->from >= before->to;
 }
@@ -127,7 +142,15 @@ static void settle_months(struct fc_charge *charge)
     conditions->band.to = INFINITY;
 }
 
-/* Merges a run of tiers into the first, which takes the highest rate. */
+/* Whether a band holds from the first unit or month on, and has no end. */
+static bool covers_everything(const struct fc_price_band *band)
+{
+    const double lowest = band->basis == FC_BAND_QUANTITY ? 1 : 0;
+    return band->from <= lowest && !isfinite(band->to);
+}
+
+/* Merges a run of tiers into the first, which takes the highest rate. "0 up to 50 GB" and "0.02
+ * from 50 GB" become one charge of 0.02 with two tiers. The first must have a band. */
 static void merge_tiers(struct fc_pricing *pricing, struct entry *run, uint32_t count)
 {
     struct fc_charge *first = run[0].charge;
@@ -137,11 +160,13 @@ static void merge_tiers(struct fc_pricing *pricing, struct entry *run, uint32_t 
     for (uint32_t i = 0; i < count; i++) {
         const struct fc_charge *charge = run[i].charge;
         const struct fc_price_band band = charge->conditions.band;
-        tiers[i] = (struct fc_price_tier){charge->name, charge->amount, charge->value, band.from,
-                                          band.basis == FC_BAND_NONE ? INFINITY : band.to};
-        if (i > 0 && band.basis == FC_BAND_NONE)
+        tiers[i] =
+            (struct fc_price_tier){charge->name, charge->amount, charge->value, band.from, band.to};
+        if (i > 0 && band.basis == FC_BAND_NONE) {
             tiers[i].from = tiers[i - 1].to;
-        if (count > 1 && run[i].pool == 0 && !charge->name)
+            tiers[i].to = INFINITY;
+        }
+        if (count > 1 && run[i].pool == LONE_CHARGES && !charge->name)
             tiers[i].name = charge->origin.plan_name;
         if (charge->value > first->value) {
             first->amount = charge->amount;
@@ -151,16 +176,15 @@ static void merge_tiers(struct fc_pricing *pricing, struct entry *run, uint32_t 
         take_doubts(first, charge);
         first->conditions.is_trial = charge->conditions.is_trial;
     }
+    /* The first tier's name, such as "Free allowance", does not describe the whole charge. */
     if (count > 1)
         first->name = NULL;
-    if (count > 1 && run[0].pool == 0)
+    if (count > 1 && run[0].pool == LONE_CHARGES)
         first->origin.plan_name = NULL;
     first->conditions.band.to = tiers[count - 1].to;
     settle_months(first);
 
-    const struct fc_price_band *band = &first->conditions.band;
-    const double lowest = band->basis == FC_BAND_QUANTITY ? 1 : 0;
-    if (count == 1 && band->from <= lowest && !isfinite(band->to)) {
+    if (count == 1 && covers_everything(&first->conditions.band)) {
         first->conditions.band = (struct fc_price_band){0};
         return;
     }
@@ -177,10 +201,14 @@ static int compare_in_groups(const void *left, const void *right)
     if (order == 0)
         order = fc_charge_compare_kinds(a, b);
     if (order == 0)
-        order = (int)b->is_number - (int)a->is_number;
-    if (order == 0) /* the cheapest alternative, or the largest part, comes first */
-        order = FC_PRICE_ORDER(a->value, b->value) * (a->origin.is_loose ? 1 : -1);
-    return order != 0 ? order : FC_PRICE_ORDER(a->origin.position, b->origin.position);
+        order = FC_PRICE_ORDER(!a->is_number, !b->is_number);
+    if (order == 0 && a->origin.is_loose) /* the cheapest alternative comes first */
+        order = FC_PRICE_ORDER(a->value, b->value);
+    else if (order == 0) /* the largest part of a plan comes first */
+        order = FC_PRICE_ORDER(b->value, a->value);
+    if (order == 0)
+        order = FC_PRICE_ORDER(a->origin.position, b->origin.position);
+    return order;
 }
 
 static bool is_alone(const struct fc_charge *charges, uint32_t count, uint32_t at)
@@ -198,14 +226,17 @@ uint32_t fc_price_merge_charges(struct fc_pricing *pricing, struct fc_charge *ch
     if (!entries || !is_kept)
         return 0;
     qsort(charges, count, sizeof *charges, compare_in_groups);
-    for (uint32_t i = 0; i < count; i++)
-        entries[i] = (struct entry){&charges[i],
-                                    is_alone(charges, count, i) ? 0 : charges[i].origin.group + 1};
+    for (uint32_t i = 0; i < count; i++) {
+        entries[i] = (struct entry){.charge = &charges[i], .pool = LONE_CHARGES};
+        if (!is_alone(charges, count, i))
+            entries[i].pool = charges[i].origin.group + 1;
+    }
     qsort(entries, count, sizeof *entries, compare_entries);
     const uint32_t distinct = drop_redundant(entries, count);
 
     memset(is_kept, 0, count * sizeof *is_kept);
-    for (uint32_t first = 0, end = 1; first < distinct; first = end++) {
+    for (uint32_t first = 0, end = 0; first < distinct; first = end) {
+        end = first + 1;
         while (end < distinct && is_next_tier(&entries[end - 1], &entries[end]))
             end++;
         if (entries[first].charge->conditions.band.basis != FC_BAND_NONE)

@@ -7,12 +7,20 @@
 #include "store/model/price/currency.h"
 #include "store/model/price/pricing.h"
 
+/* Whether a plan can give the offer's figure. At each place, the first of these is preferred. */
+enum standing {
+    ELIGIBLE,
+    OTHER_TERMS,    /* it has a cost, but in another currency or with a longer commitment */
+    NOT_UNDERSTOOD, /* it has no cost, because an amount or a condition could not be read */
+    WITHOUT_COST,   /* it has none for another reason: it is a trial, on request or the like */
+};
+
 /* A plan at one of its places. */
 struct candidate {
-    const char *place;
+    const char *place; /* NULL if the plan names none */
     const struct fc_monthly *cost;
-    enum { ELIGIBLE, OTHER_TERMS, NOT_UNDERSTOOD, WITHOUT_COST } standing;
-    bool is_net_beside_gross;
+    enum standing standing;
+    bool is_net_beside_gross; /* it excludes tax, and another plan includes it */
 };
 
 /* A term of a month counts as none. */
@@ -33,32 +41,46 @@ static int compare_candidates(const void *left, const void *right)
         order = FC_PRICE_ORDER(a->cost->cents, b->cost->cents);
     if (order == 0)
         order = FC_PRICE_ORDER(a->cost->min_term_months, b->cost->min_term_months);
-    return order != 0 ? order : FC_PRICE_ORDER(a->cost, b->cost);
+    if (order == 0) /* the costs are stored in the order of the plans */
+        order = FC_PRICE_ORDER(a->cost, b->cost);
+    return order;
 }
 
-static void set_standings(struct candidate *candidates, uint32_t count)
+static void mark_net_beside_gross(struct candidate *candidates, uint32_t count)
 {
-    unsigned currency = FC_CURRENCIES_MAX;
-    uint32_t commitment = UINT32_MAX;
     bool has_gross = false;
-    for (uint32_t i = 0; i < count; i++) {
-        const struct fc_monthly *cost = candidates[i].cost;
-        if (cost->is_known && cost->currency && fc_currency_rank(cost->currency) < currency)
-            currency = fc_currency_rank(cost->currency);
-        has_gross |= cost->tax == FC_TAX_INCLUDED;
-    }
-    for (uint32_t i = 0; i < count; i++) {
-        const struct fc_monthly *cost = candidates[i].cost;
-        candidates[i].is_net_beside_gross = has_gross && cost->tax == FC_TAX_EXCLUDED;
-        if (!cost->is_known)
-            continue;
-        if (cost->currency && fc_currency_rank(cost->currency) != currency)
-            candidates[i].standing = OTHER_TERMS;
-        else if (commitment_of(cost) < commitment)
-            commitment = commitment_of(cost);
-    }
     for (uint32_t i = 0; i < count; i++)
-        if (candidates[i].standing == ELIGIBLE && commitment_of(candidates[i].cost) > commitment)
+        has_gross |= candidates[i].cost->tax == FC_TAX_INCLUDED;
+    for (uint32_t i = 0; i < count; i++)
+        candidates[i].is_net_beside_gross = has_gross && candidates[i].cost->tax == FC_TAX_EXCLUDED;
+}
+
+/* A free plan has no currency, so it stays eligible beside any. */
+static void keep_first_currency(struct candidate *candidates, uint32_t count)
+{
+    unsigned first_rank = FC_CURRENCIES_MAX;
+    for (uint32_t i = 0; i < count; i++) {
+        const char *currency = candidates[i].cost->currency;
+        if (candidates[i].standing == ELIGIBLE && currency &&
+            fc_currency_rank(currency) < first_rank)
+            first_rank = fc_currency_rank(currency);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        const char *currency = candidates[i].cost->currency;
+        if (candidates[i].standing == ELIGIBLE && currency &&
+            fc_currency_rank(currency) != first_rank)
+            candidates[i].standing = OTHER_TERMS;
+    }
+}
+
+static void keep_shortest_commitment(struct candidate *candidates, uint32_t count)
+{
+    uint32_t shortest = UINT32_MAX;
+    for (uint32_t i = 0; i < count; i++)
+        if (candidates[i].standing == ELIGIBLE && commitment_of(candidates[i].cost) < shortest)
+            shortest = commitment_of(candidates[i].cost);
+    for (uint32_t i = 0; i < count; i++)
+        if (candidates[i].standing == ELIGIBLE && commitment_of(candidates[i].cost) > shortest)
             candidates[i].standing = OTHER_TERMS;
 }
 
@@ -69,8 +91,9 @@ static struct fc_monthly dearest_place(const struct candidate *candidates, uint3
     bool has_unpriced_place = false, has_price_elsewhere = false, prices_differ = false;
     for (uint32_t i = 0; i < count; i++) {
         const struct candidate *best = &candidates[i];
-        if (i > 0 && fc_price_compare_texts(best[-1].place, best->place) == 0)
+        if (i > 0 && fc_price_compare_texts(candidates[i - 1].place, best->place) == 0)
             continue;
+        /* This place has a price of its own, so a plan for all places cannot stand in for it. */
         if (best->standing == NOT_UNDERSTOOD && best->place)
             return (struct fc_monthly){0};
         has_unpriced_place |= best->standing == WITHOUT_COST && best->place;
@@ -81,9 +104,12 @@ static struct fc_monthly dearest_place(const struct candidate *candidates, uint3
         if (!dearest.is_known || best->cost->cents > dearest.cents)
             dearest = *best->cost;
     }
-    dearest.assumptions |= (unsigned)prices_differ << FC_ASSUMES_DEAREST_PLACE;
+    if (prices_differ)
+        dearest.assumptions |= 1U << FC_ASSUMES_DEAREST_PLACE;
     /* A place without a cost may be the dearest, unless a plan for all places applies there. */
-    return has_unpriced_place && !has_price_elsewhere ? (struct fc_monthly){0} : dearest;
+    if (has_unpriced_place && !has_price_elsewhere)
+        return (struct fc_monthly){0};
+    return dearest;
 }
 
 static bool is_understood(const struct fc_price_plan *plan)
@@ -118,7 +144,7 @@ struct fc_monthly fc_price_monthly(struct fc_pricing *pricing, struct fc_price_p
         if (!fc_days_have(plan->days, day))
             continue;
         *cost = fc_monthly_of_plan(plan, pricing->sells_storage);
-        struct candidate candidate = {.cost = cost};
+        struct candidate candidate = {.cost = cost, .standing = ELIGIBLE};
         if (!cost->is_known)
             candidate.standing = is_understood(plan) ? WITHOUT_COST : NOT_UNDERSTOOD;
         if (plan->places.count == 0)
@@ -129,7 +155,9 @@ struct fc_monthly fc_price_monthly(struct fc_pricing *pricing, struct fc_price_p
         }
         cost++;
     }
-    set_standings(candidates, count);
+    mark_net_beside_gross(candidates, count);
+    keep_first_currency(candidates, count);
+    keep_shortest_commitment(candidates, count);
     qsort(candidates, count, sizeof *candidates, compare_candidates);
     return dearest_place(candidates, count);
 }

@@ -37,7 +37,7 @@ struct fc_monthly {
     bool lacks_disk; /* the machine has none, so a usable one costs more */
 };
 
-/* The cost of one plan. */
+/* The cost of one plan (plan_cost.c). */
 struct fc_monthly fc_monthly_of_plan(const struct fc_price_plan *plan, bool sells_storage);
 
 /* Whether a charge of the figure's plan may be payable, but is not in the figure. */

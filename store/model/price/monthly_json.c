@@ -18,13 +18,21 @@ static void put_charge(struct fc_json *json, const struct fc_charge *charge)
 {
     const bool has_plain_unit = (charge->unit || charge->period) && charge->parts.quantity == 1 &&
                                 charge->parts.periods <= 1;
+    const bool is_open_range = charge->is_from && !charge->max_amount;
+    /* A unit with a number, such as "100 GB/month", is shown as it was written. */
+    const char *unit = charge->written_unit, *period = NULL;
+    if (has_plain_unit) {
+        unit = charge->unit;
+        period = charge->period;
+    }
+    /* A part without a text is left out, with what stands around it. */
     const struct {
         const char *before, *text, *after;
-    } parts[] = {{charge->is_from && !charge->max_amount ? "from " : "", charge->amount, ""},
+    } parts[] = {{is_open_range ? "from " : "", charge->amount, ""},
                  {"-", charge->max_amount, ""},
                  {" ", charge->currency, ""},
-                 {"/", has_plain_unit ? charge->unit : charge->written_unit, ""},
-                 {charge->unit ? "-" : "/", has_plain_unit ? charge->period : NULL, ""},
+                 {"/", unit, ""},
+                 {charge->unit ? "-" : "/", period, ""}, /* "EUR/GB-month", but "EUR/month" */
                  {" (", charge->name, ")"}};
     char text[10 * TEXT_BYTES];
     size_t len = 0;

@@ -13,7 +13,7 @@ const struct fc_price_period *fc_price_period_on(struct fc_price_periods periods
     return &without_price;
 }
 
-/* A limited plan counts only if the offer has no other that costs something. */
+/* A limited plan is_considered only if the offer has no other that costs something. */
 static bool has_ordinary_plan(struct fc_price_plans plans, int32_t day)
 {
     for (uint32_t i = 0; i < plans.count; i++) {
@@ -26,11 +26,11 @@ static bool has_ordinary_plan(struct fc_price_plans plans, int32_t day)
 }
 
 /* Adds up a known plan's charges in each unit, unless one of them is in another currency. */
-static void lower_sums(struct fc_price_period *period, const struct fc_price_plan *plan)
+static void update_lowest_sums(struct fc_price_period *period, const struct fc_price_plan *plan)
 {
     const char *currency = period->main_charge->currency ? period->main_charge->currency : "";
     double sums[FC_PRICE_UNITS] = {0};
-    unsigned units = 0;
+    bool has_unit[FC_PRICE_UNITS] = {false};
     for (uint32_t i = 0; i < plan->count; i++) {
         const struct fc_charge *charge = plan->charges[i];
         if (!fc_charge_is_due(charge))
@@ -40,14 +40,17 @@ static void lower_sums(struct fc_price_period *period, const struct fc_price_pla
             return;
         if ((unsigned)charge->per < FC_PRICE_UNITS) {
             sums[charge->per] += charge->value * fc_price_unit_scale(&charge->parts);
-            units |= 1U << charge->per;
+            has_unit[charge->per] = true;
         }
     }
     for (unsigned unit = 0; unit < FC_PRICE_UNITS; unit++)
-        if ((units >> unit & 1) && (period->lowest[unit] < 0 || sums[unit] < period->lowest[unit]))
+        if (has_unit[unit] &&
+            (period->lowest[unit] == FC_PRICE_NONE_IN_UNIT || sums[unit] < period->lowest[unit]))
             period->lowest[unit] = sums[unit];
 }
 
+/* Sets the period's flags from the plan. The plan's main charge becomes the period's if it has a
+ * better rank than `*best_rank`, or the same rank and a lower amount. */
 static void consider_plan(struct fc_price_period *period, const struct fc_price_plan *plan,
                           unsigned *best_rank)
 {
@@ -65,7 +68,7 @@ static void consider_plan(struct fc_price_period *period, const struct fc_price_
     }
 }
 
-static bool counts(const struct fc_price_plan *plan, int32_t day, bool skips_limited)
+static bool is_considered(const struct fc_price_plan *plan, int32_t day, bool skips_limited)
 {
     return fc_days_have(plan->days, day) && !(skips_limited && fc_price_plan_is_limited(plan));
 }
@@ -77,17 +80,17 @@ static struct fc_price_period price_period(struct fc_pricing *pricing, struct fc
     const bool skips_limited = plans.count > 1 && has_ordinary_plan(plans, days.first);
     unsigned best_rank = 0;
     for (uint32_t i = 0; i < plans.count; i++)
-        if (counts(&plans.items[i], days.first, skips_limited))
+        if (is_considered(&plans.items[i], days.first, skips_limited))
             consider_plan(&period, &plans.items[i], &best_rank);
     period.is_comparable = period.main_charge && period.main_charge->value > 0 &&
                            fc_price_plan_is_known(period.main_plan);
 
     for (unsigned unit = 0; unit < FC_PRICE_UNITS; unit++)
-        period.lowest[unit] = -1;
+        period.lowest[unit] = FC_PRICE_NONE_IN_UNIT;
     for (uint32_t i = 0; period.is_comparable && i < plans.count; i++)
-        if (counts(&plans.items[i], days.first, skips_limited) &&
+        if (is_considered(&plans.items[i], days.first, skips_limited) &&
             fc_price_plan_is_known(&plans.items[i]))
-            lower_sums(&period, &plans.items[i]);
+            update_lowest_sums(&period, &plans.items[i]);
     period.monthly = fc_price_monthly(pricing, plans, days.first);
     return period;
 }
@@ -105,7 +108,9 @@ struct fc_price_periods fc_price_form_periods(struct fc_pricing *pricing,
     if (plans.count == 0 || !fc_pricing_spend(pricing, cuts.count * work))
         return (struct fc_price_periods){0};
     struct fc_price_period *periods = fc_pricing_alloc(pricing, cuts.count + 1, sizeof *periods);
-    for (uint32_t i = 0; periods && i <= cuts.count; i++)
+    if (!periods)
+        return (struct fc_price_periods){0};
+    for (uint32_t i = 0; i <= cuts.count; i++)
         periods[i] = price_period(pricing, plans, fc_price_cuts_period(&cuts, i));
-    return (struct fc_price_periods){periods, periods ? cuts.count + 1 : 0};
+    return (struct fc_price_periods){periods, cuts.count + 1};
 }

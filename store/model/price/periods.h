@@ -5,6 +5,8 @@
 
 #include "store/model/price/monthly.h"
 
+enum { FC_PRICE_NONE_IN_UNIT = -1 };
+
 struct fc_price_period {
     struct fc_days days;
     /* The one charge that stands for the offer's price, and its plan. Both may be NULL. */
@@ -13,7 +15,8 @@ struct fc_price_period {
     bool has_free_plan, has_interruptible_plan, is_on_request;
     /* The main charge costs something and its plan is known, so price ranges can match it. */
     bool is_comparable;
-    /* Then the cheapest plan's charges in each unit add up to this. Negative if none has it. */
+    /* If it is comparable: for each unit, the lowest sum of one plan's charges in that unit, or
+     * FC_PRICE_NONE_IN_UNIT if no plan has such a charge. */
     double lowest[FC_PRICE_UNITS];
     struct fc_monthly monthly;
 };

@@ -14,10 +14,12 @@ static bool has_cost(const struct fc_price_plan *plan)
 
 static bool names_trial(const char *name)
 {
-    enum { WORDS = 12 };
-    struct fc_word_reader reader = fc_word_reader(fc_span_str(name ? name : ""));
+    enum { WORDS_EXAMINED = 12 };
+    if (!name)
+        return false;
+    struct fc_word_reader reader = fc_word_reader(fc_span_str(name));
     struct fc_word word;
-    for (unsigned i = 0; i < WORDS && fc_word_next(&reader, &word); i++)
+    for (unsigned i = 0; i < WORDS_EXAMINED && fc_word_next(&reader, &word); i++)
         if (fc_price_term_is(fc_code_find(FC_CODES_PRICE_TERM, fc_span(word.text, word.len)),
                              "trial"))
             return true;
@@ -31,6 +33,7 @@ bool fc_price_plan_is_trial(const struct fc_price_plan *plan)
         const struct fc_charge *charge = plan->charges[i];
         if (!fc_charge_is_due(charge))
             continue;
+        /* A free trial of one part does not make a paid plan a trial. */
         if (charge->conditions.is_trial && (!is_paid || fc_charge_has_cost(charge)))
             return true;
         if (!is_paid && charge->is_number && (names_trial(charge->name) || names_trial(plan->name)))
@@ -93,8 +96,8 @@ uint32_t fc_price_plan_min_term(const struct fc_price_plan *plan)
     return months;
 }
 
-/* The first rank of each band of charges. A lower rank is better. */
-enum band {
+/* A charge's rank is one of these bases plus an offset below 16. A lower rank is better. */
+enum rank_base {
     IN_KNOWN_PLAN = 0,
     IN_INTERRUPTIBLE_PLAN = 16,
     IN_INCOMPLETE_PLAN = 32,
@@ -102,29 +105,38 @@ enum band {
     ZERO = 64,
 };
 
-static enum band band_of(const struct fc_price_plan *plan)
+static enum rank_base rank_base_of(const struct fc_price_plan *plan)
 {
     if (!fc_price_plan_is_known(plan))
         return IN_INCOMPLETE_PLAN;
-    return fc_price_plan_is_interruptible(plan) ? IN_INTERRUPTIBLE_PLAN : IN_KNOWN_PLAN;
+    if (fc_price_plan_is_interruptible(plan))
+        return IN_INTERRUPTIBLE_PLAN;
+    return IN_KNOWN_PLAN;
 }
 
-/* Within a band of numbers, monthly prices lead, followed by the types below, and euros break a
- * tie. */
-static unsigned rank_of(const struct fc_charge *charge, enum band plan_band)
+/* Monthly prices lead, followed by the types below. Each has two offsets, of which the first is for
+ * euros. */
+static unsigned rank_offset_of(const struct fc_charge *charge)
 {
-    static const unsigned by_type[] = {[FC_CHARGE_RECURRING] = 1,
-                                       [FC_CHARGE_USAGE] = 2,
-                                       [FC_CHARGE_UNSTATED] = 3,
-                                       [FC_CHARGE_ONCE] = 4};
+    static const unsigned by_type[] = {[FC_CHARGE_RECURRING] = 2,
+                                       [FC_CHARGE_USAGE] = 4,
+                                       [FC_CHARGE_UNSTATED] = 6,
+                                       [FC_CHARGE_ONCE] = 8};
+    unsigned offset = 0;
+    if (charge->per != FC_PER_MONTH)
+        offset = by_type[charge->type];
+    if (fc_price_compare_texts(charge->currency, "EUR") != 0)
+        offset++;
+    return offset;
+}
+
+static unsigned rank_of(const struct fc_charge *charge, enum rank_base plan_base)
+{
     if (!charge->is_number)
         return TEXT;
-    const unsigned type = charge->per == FC_PER_MONTH ? 0 : by_type[charge->type];
-    const bool is_euro = fc_price_compare_texts(charge->currency, "EUR") == 0;
-    const unsigned rank = (2 * type) + (is_euro ? 0 : 1);
     if (!fc_charge_has_cost(charge))
-        return ZERO + rank;
-    return plan_band + rank;
+        return ZERO + rank_offset_of(charge);
+    return plan_base + rank_offset_of(charge);
 }
 
 static bool have_same_unit(const struct fc_charge *a, const struct fc_charge *b)
@@ -137,14 +149,15 @@ static bool have_same_unit(const struct fc_charge *a, const struct fc_charge *b)
  * units of equal rank, the lower amount does. */
 static bool is_preferred(const struct fc_charge *charge, const struct fc_charge *other)
 {
-    return have_same_unit(charge, other) ? charge->value > other->value
-                                         : charge->value < other->value;
+    if (have_same_unit(charge, other))
+        return charge->value > other->value;
+    return charge->value < other->value;
 }
 
 struct fc_main_charge fc_price_plan_main_charge(const struct fc_price_plan *plan)
 {
-    const enum band band = band_of(plan);
-    const bool is_known = band != IN_INCOMPLETE_PLAN;
+    const enum rank_base base = rank_base_of(plan);
+    const bool is_known = base != IN_INCOMPLETE_PLAN;
     struct fc_main_charge best = {0};
     for (uint32_t i = 0; i < plan->count; i++) {
         const struct fc_charge *charge = plan->charges[i];
@@ -152,7 +165,7 @@ struct fc_main_charge fc_price_plan_main_charge(const struct fc_price_plan *plan
         const bool is_misleading = charge->is_number && !fc_charge_has_cost(charge) && !is_known;
         if (!charge->amount || !fc_charge_is_due(charge) || is_misleading)
             continue;
-        const unsigned rank = rank_of(charge, band);
+        const unsigned rank = rank_of(charge, base);
         if (!best.charge || rank < best.rank ||
             (rank == best.rank && is_preferred(charge, best.charge)))
             best = (struct fc_main_charge){charge, rank};

@@ -32,7 +32,7 @@ bool fc_price_plan_is_interruptible(const struct fc_price_plan *plan);
 /* Whether an ordinary buyer cannot have it: it is a trial, or only for large quantities. */
 bool fc_price_plan_is_limited(const struct fc_price_plan *plan);
 
-/* The longest that any of its charges states. */
+/* Returns the longest minimum term that any of its due charges states, in months. */
 uint32_t fc_price_plan_min_term(const struct fc_price_plan *plan);
 
 /* The charge that stands for a plan's price, with a rank by which plans compete for that role;

@@ -14,16 +14,20 @@ static enum purpose purpose_of(const struct fc_charge *charge)
     const struct fc_code *term = charge->parts.term;
     const bool is_size = fc_price_term_gigabytes(term) > 0;
     if (!charge->unit || fc_price_term_is_in(term, "item")) {
+        if (charge->type == FC_CHARGE_ONCE && charge->period)
+            return UNKNOWN; /* it could be a fee, or the period paid in advance */
         if (charge->type == FC_CHARGE_ONCE)
-            return charge->period ? UNKNOWN : SETUP;
+            return SETUP;
         if (charge->period)
             return TIME;
-        return charge->type == FC_CHARGE_USAGE ? TRAFFIC_OR_REQUESTS : UNKNOWN;
+        if (charge->type == FC_CHARGE_USAGE)
+            return TRAFFIC_OR_REQUESTS;
+        return UNKNOWN;
     }
     if (is_size && charge->period)
         return STORAGE;
-    /* A price for an unknown thing and a period, such as a core and an hour, may be the main one.
-     */
+    /* A price for an unknown thing and a period, such as a core and an hour, may be the main one,
+     * so it is not set aside as usage. */
     const bool is_stated_usage =
         charge->has_stated_type && charge->type == FC_CHARGE_USAGE && !charge->parts.period;
     if (fc_price_term_is_in(term, "measure") || fc_price_term_is_in(term, "usage") ||
@@ -60,7 +64,10 @@ static double assumed_quantity(const struct fc_charge *charge)
         return FC_MONTHLY_GIGABYTES / fc_price_term_gigabytes(unit);
     if (fc_price_term_is_in(unit, "period"))
         return 1 / fc_price_unit_months(fc_span_str(unit->code));
-    return !unit && charge->period ? fmax(1, 1 / months_of(charge)) : 1;
+    /* The tiers of a plain price per hour count hours, of which a month has 730. */
+    if (!unit && charge->period)
+        return fmax(1, 1 / months_of(charge));
+    return 1;
 }
 
 /* Finds the highest rate up to the assumed quantity. Returns false if the tiers do not cover that.
@@ -68,9 +75,10 @@ static double assumed_quantity(const struct fc_charge *charge)
 static bool find_rate(const struct fc_charge *charge, double *rate)
 {
     const double rounding = 1e-6;
+    const bool has_upper_bound = !charge->is_from || charge->max_amount; /* unlike "from 5 EUR" */
     *rate = charge->max_amount ? charge->max_value : charge->value;
     if (charge->conditions.band.basis != FC_BAND_QUANTITY)
-        return !charge->is_from || charge->max_amount;
+        return has_upper_bound;
     const double quantity = assumed_quantity(charge) - rounding;
     double covered = 0, highest = 0;
     for (uint32_t i = 0; i < charge->tier_count && covered < quantity; i++) {
@@ -81,7 +89,7 @@ static bool find_rate(const struct fc_charge *charge, double *rate)
     }
     if (!charge->is_from)
         *rate = highest;
-    return covered >= quantity && (!charge->is_from || charge->max_amount);
+    return covered >= quantity && has_upper_bound;
 }
 
 /* How often the rate is paid for the assumed storage. A block of several units is bought whole. */
@@ -90,7 +98,9 @@ static double storage_units(const struct fc_charge *charge)
     const double rounding = 1e-9, quantity = charge->parts.quantity;
     const double units =
         FC_MONTHLY_GIGABYTES / (fc_price_term_gigabytes(charge->parts.term) * quantity);
-    return quantity == 1 ? units : ceil(units - rounding);
+    if (quantity == 1)
+        return units;
+    return ceil(units - rounding);
 }
 
 static unsigned assumptions_of(const struct fc_charge *charge, enum purpose purpose)
@@ -112,9 +122,10 @@ static unsigned assumptions_of(const struct fc_charge *charge, enum purpose purp
 
 struct sum {
     struct fc_monthly monthly;
-    double running, once;
-    bool has_running, has_excluded;
-    unsigned taxes; /* a bit for each enum fc_tax */
+    double per_month, once;
+    bool has_running;  /* a charge for time or storage is in the figure, even if it is zero */
+    bool has_excluded; /* a charge above zero is left out of it */
+    unsigned taxes;    /* a bit for each enum fc_tax */
 };
 
 /* Returns false if the charge leaves the plan without a figure. */
@@ -135,6 +146,7 @@ static bool add_charge(struct sum *sum, const struct fc_charge *charge)
     if (!fc_charge_has_cost(charge))
         return true;
 
+    /* This gives one string for each currency, so pointers can be compared. */
     const char *currency = fc_currency_of_rank(fc_currency_rank(charge->currency));
     if (purpose == UNKNOWN || !currency || (monthly->currency && monthly->currency != currency))
         return false;
@@ -145,7 +157,10 @@ static bool add_charge(struct sum *sum, const struct fc_charge *charge)
         sum->once += rate;
         return true;
     }
-    sum->running += rate * (purpose == STORAGE ? storage_units(charge) : 1) / months_of(charge);
+    if (purpose == STORAGE)
+        rate *= storage_units(charge);
+    sum->per_month += rate / months_of(charge);
+    /* A buyer who pays for a year at a time is committed for that year. */
     if (fc_price_whole_months(months_of(charge)) > monthly->min_term_months)
         monthly->min_term_months = fc_price_whole_months(months_of(charge));
     return true;
@@ -164,7 +179,34 @@ static bool has_price_for_time(const struct fc_price_plan *plan)
 static uint64_t round_to_cents(double amount)
 {
     const double rounding = 1e-6; /* so that 1.005, which a double stores as less, goes up */
-    return amount > 0 ? (uint64_t)fmax(1, round((amount * 100) + rounding)) : 0;
+    if (amount > 0)
+        return (uint64_t)fmax(1, round((amount * 100) + rounding));
+    return 0;
+}
+
+/* Whether the sum is what the plan really costs in a month. */
+static bool is_representative(const struct sum *sum, const struct fc_price_plan *plan)
+{
+    /* Without a running cost, what is left out would be the real price. */
+    if (sum->per_month == 0 && sum->has_excluded)
+        return false;
+    if (fc_price_plan_is_trial(plan))
+        return false;
+    const bool has_cost = sum->monthly.currency != NULL;
+    if (!has_cost)
+        return fc_price_plan_is_free(plan);
+    return sum->has_running; /* a set-up fee alone is no monthly cost */
+}
+
+/* One charge without tax is enough to make the sum less than the buyer pays. The sum includes tax
+ * only if every charge says so. */
+static enum fc_tax tax_of(const struct sum *sum)
+{
+    if (sum->taxes & (1U << FC_TAX_EXCLUDED))
+        return FC_TAX_EXCLUDED;
+    if (sum->taxes == 1U << FC_TAX_INCLUDED)
+        return FC_TAX_INCLUDED;
+    return FC_TAX_UNSTATED;
 }
 
 struct fc_monthly fc_monthly_of_plan(const struct fc_price_plan *plan, bool sells_storage)
@@ -180,17 +222,13 @@ struct fc_monthly fc_monthly_of_plan(const struct fc_price_plan *plan, bool sell
         if (fc_charge_is_due(plan->charges[i]) && !add_charge(&sum, plan->charges[i]))
             return (struct fc_monthly){0};
 
-    /* Without a running cost, what is left out would be the real price. */
-    const bool is_free = !sum.monthly.currency;
-    if ((sum.running == 0 && sum.has_excluded) || fc_price_plan_is_trial(plan) ||
-        (is_free ? !fc_price_plan_is_free(plan) : !sum.has_running))
+    if (!is_representative(&sum, plan))
         return (struct fc_monthly){0};
-    const double amount = sum.running + (sum.once / MONTHS_PER_YEAR);
+    const bool is_free = !sum.monthly.currency;
+    const double amount = sum.per_month + (sum.once / MONTHS_PER_YEAR);
     sum.monthly.is_known = amount < largest && (is_free || amount > 0);
-    sum.monthly.cents = sum.monthly.is_known ? round_to_cents(amount) : 0;
-    if (sum.taxes >> FC_TAX_EXCLUDED & 1)
-        sum.monthly.tax = FC_TAX_EXCLUDED;
-    else if (sum.taxes == 1U << FC_TAX_INCLUDED)
-        sum.monthly.tax = FC_TAX_INCLUDED;
+    if (sum.monthly.is_known)
+        sum.monthly.cents = round_to_cents(amount);
+    sum.monthly.tax = tax_of(&sum);
     return sum.monthly;
 }

@@ -27,6 +27,7 @@ struct factor {
     double value;
 };
 
+/* Returns 0 for an unlisted code, because a list ends with {0}. */
 static double factor_of(const struct factor *factors, const char *code)
 {
     while (factors->code && strcmp(factors->code, code) != 0)
@@ -56,14 +57,18 @@ static struct fc_span take_last_word(struct fc_span *text)
     const size_t end = text->len;
     while (text->len > 0 && !is_separator(text->data[text->len - 1]))
         text->len--;
-    return end > 0 ? fc_span(text->data + text->len, end - text->len) : *text;
+    if (end == 0)
+        return *text; /* it is empty, and may have no data to point into */
+    return fc_span(text->data + text->len, end - text->len);
 }
 
 /* Returns 0 if the text is not a number above 0 and up to PERIODS_MAX. */
 static double read_period_count(struct fc_span text)
 {
     double number;
-    return fc_decimal_read(text, &number) && number > 0 && number <= PERIODS_MAX ? number : 0;
+    if (fc_decimal_read(text, &number) && number > 0 && number <= PERIODS_MAX)
+        return number;
+    return 0;
 }
 
 struct period {
@@ -74,19 +79,21 @@ struct period {
 /* Reads an ISO 8601 duration of one part, such as "P3M" or "PT1H", in either case. */
 static struct period read_duration(struct fc_span text)
 {
-    static const char *const dates[] = {"year", "month", "week", "day"};
-    static const char *const times[] = {"hour", "minute", "second"};
-    if (text.len < 3 || !fc_ascii_begins(text, "P"))
+    /* Each letter stands for the name at its position. "M" is a minute only after "PT". */
+    static const struct duration_form {
+        const char *prefix, *letters, *names[4];
+    } dates = {"P", "ymwd", {"year", "month", "week", "day"}},
+      times = {"PT", "hms", {"hour", "minute", "second"}};
+    if (text.len < 3 || !fc_ascii_begins(text, dates.prefix))
         return (struct period){0};
-    const bool is_time = fc_ascii_begins(text, "PT");
-    const size_t prefix_len = is_time ? 2 : 1;
-    const char *letters = is_time ? "hms" : "ymwd";
-    const char *letter = strchr(letters, text.data[text.len - 1] | 0x20); /* in lower case */
+    const struct duration_form *form = fc_ascii_begins(text, times.prefix) ? &times : &dates;
+    const size_t prefix_len = strlen(form->prefix);
+    const char *letter = strchr(form->letters, text.data[text.len - 1] | 0x20); /* in lower case */
     const double count =
         read_period_count(fc_span(text.data + prefix_len, text.len - prefix_len - 1));
     if (!letter || count == 0)
         return (struct period){0};
-    return (struct period){(is_time ? times : dates)[letter - letters], count};
+    return (struct period){form->names[letter - form->letters], count};
 }
 
 /* Removes a final period from `*text`, with the number before it. */
@@ -94,18 +101,20 @@ static struct period take_period(struct fc_span *text)
 {
     struct fc_span rest = *text;
     const struct fc_span word = take_last_word(&rest);
-    struct period period = read_duration(word);
-    const struct fc_code *term = period.name ? NULL : find_term(word);
-    if (fc_price_term_is_in(term, "period")) {
-        struct fc_span before = rest;
-        const double count = read_period_count(take_last_word(&before));
-        period = (struct period){term->code, count > 0 ? count : 1};
-        if (count > 0)
-            rest = before;
-    }
-    if (period.name)
+    const struct period duration = read_duration(word);
+    if (duration.name) {
         *text = rest;
-    return period;
+        return duration;
+    }
+    const struct fc_code *term = find_term(word);
+    if (!fc_price_term_is_in(term, "period"))
+        return (struct period){0};
+    *text = rest;
+    const double count = read_period_count(take_last_word(&rest));
+    if (count == 0)
+        return (struct period){term->code, 1};
+    *text = rest;
+    return (struct period){term->code, count};
 }
 
 static bool is_preposition(struct fc_span word)
@@ -126,7 +135,9 @@ static struct fc_span without_prepositions(struct fc_span text)
     while (text.len > 0 && is_separator(text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
     rest = text;
-    return is_preposition(fc_span_take(&rest, ' ')) ? rest : text;
+    if (is_preposition(fc_span_take(&rest, ' ')))
+        return rest;
+    return text;
 }
 
 /* Sets the term and the quantity from a text such as "user" or "100 GB". */
@@ -142,7 +153,8 @@ static void read_counted(struct fc_price_unit_parts *parts)
         return;
     if (digits > 0 && fc_decimal_read(fc_span(text.data, digits), &number) && number > 0) {
         parts->term = find_term(fc_span_from(text, digits));
-        parts->quantity = parts->term ? number : 1;
+        if (parts->term)
+            parts->quantity = number;
     }
 }
 
@@ -160,9 +172,11 @@ struct fc_price_unit_parts fc_price_unit_read(struct fc_span text)
     const struct period period = take_period(&rest);
     parts.period = period.name;
     parts.is_fractional = period.count > floor(period.count);
-    parts.counted = without_prepositions(parts.is_fractional ? text : rest);
-    if (parts.is_fractional)
+    if (parts.is_fractional) {
+        parts.counted = without_prepositions(text);
         return parts;
+    }
+    parts.counted = without_prepositions(rest);
     parts.periods = (uint32_t)period.count;
     parts.period_text = fc_span_from(text, rest.len);
     read_counted(&parts);
@@ -178,12 +192,16 @@ static double periods_per_hour(const char *period)
         return 60 * 60;
     if (strcmp(period, "minute") == 0)
         return 60;
-    return strcmp(period, "hour") == 0;
+    if (strcmp(period, "hour") == 0)
+        return 1;
+    return 0;
 }
 
 double fc_price_unit_scale(const struct fc_price_unit_parts *parts)
 {
-    return fc_price_unit_comparable(parts) == FC_PER_HOUR ? periods_per_hour(parts->period) : 1;
+    if (fc_price_unit_comparable(parts) == FC_PER_HOUR)
+        return periods_per_hour(parts->period);
+    return 1;
 }
 
 enum fc_price_unit fc_price_unit_comparable(const struct fc_price_unit_parts *parts)
@@ -191,9 +209,9 @@ enum fc_price_unit fc_price_unit_comparable(const struct fc_price_unit_parts *pa
     const bool is_plain = parts->counted.len == 0 || fc_price_term_is_in(parts->term, "item");
     if (parts->quantity != 1)
         return FC_PER_OTHER;
-    if (!parts->period)
-        return is_plain || fc_price_term_is_in(parts->term, "type") ? FC_PER_NOTHING : FC_PER_OTHER;
-    if (parts->periods != 1)
+    if (!parts->period && (is_plain || fc_price_term_is_in(parts->term, "type")))
+        return FC_PER_NOTHING;
+    if (!parts->period || parts->periods != 1)
         return FC_PER_OTHER;
     const bool is_monthly = strcmp(parts->period, "month") == 0;
     if (is_monthly && fc_price_term_is(parts->term, "GB"))
@@ -204,7 +222,9 @@ enum fc_price_unit fc_price_unit_comparable(const struct fc_price_unit_parts *pa
         return FC_PER_MONTH;
     if (periods_per_hour(parts->period) > 0)
         return FC_PER_HOUR;
-    return strcmp(parts->period, "year") == 0 ? FC_PER_YEAR : FC_PER_OTHER;
+    if (strcmp(parts->period, "year") == 0)
+        return FC_PER_YEAR;
+    return FC_PER_OTHER;
 }
 
 enum fc_price_unit fc_price_unit_find(struct fc_span text)
@@ -234,5 +254,7 @@ uint32_t fc_price_whole_months(double months)
 {
     /* Both 28 and 31 days are a month. */
     const double shortest = 0.9, tolerance = 0.05, longest = 1e6;
-    return months < shortest ? 0 : (uint32_t)ceil(fmin(months, longest) - tolerance);
+    if (months < shortest)
+        return 0;
+    return (uint32_t)ceil(fmin(months, longest) - tolerance);
 }

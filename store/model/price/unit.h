@@ -41,10 +41,10 @@ enum fc_price_unit fc_price_unit_comparable(const struct fc_price_unit_parts *pa
  * as an hourly one. */
 double fc_price_unit_scale(const struct fc_price_unit_parts *parts);
 
-/* Both steps in one. */
+/* fc_price_unit_read, followed by fc_price_unit_comparable. */
 enum fc_price_unit fc_price_unit_find(struct fc_span text);
 
-/* Returns the length of a period, or 0 if the text is anything else. */
+/* Returns the length of a period in months, or 0 if the text is anything else. */
 double fc_price_unit_months(struct fc_span text);
 
 /* Rounds a duration up to whole months. Less than about a month gives 0. */

@@ -281,12 +281,12 @@ static void form_plans(struct fc_describer *describer, struct fc_desc_list charg
         .work = FC_PRICING_WORK_BASE + ((int64_t)charges.count * FC_PRICING_WORK_PER_CHARGE),
         .sells_storage = (is_in_category(about, "storage") || is_in_category(about, "backup")) &&
                          !is_in_category(about, "compute"),
-        .is_cut = describer->budget <= 0}; /* some charges may be unread */
+        .is_over_limit = describer->budget <= 0}; /* some charges may be unread */
     const uint32_t count = fc_price_merge_charges(&pricing, charges.items, charges.count);
     about->plans = fc_price_form_plans(&pricing, charges.items, count);
     about->prices = fc_price_form_periods(&pricing, about->plans);
     describer->failed |= pricing.failed;
-    if (pricing.is_cut)
+    if (pricing.is_over_limit)
         fc_desc_add_string(describer, &describer->warnings,
                            "its prices have too many dates, places or options, so no price filter "
                            "finds it; publish an offer for each size or place, without old prices");
