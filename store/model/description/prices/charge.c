@@ -1,5 +1,8 @@
 #include "store/model/description/prices/charge.h"
 
+#include "store/model/description/prices/charge_conditions.h"
+#include "store/model/description/prices/charge_flaws.h"
+#include "store/model/description/prices/charge_unit.h"
 #include "store/model/document/text.h"
 
 enum { AMOUNT_LEVELS = 2 }; /* how deeply an amount may be nested */
@@ -25,6 +28,18 @@ static void read_amount_name(const struct fc_desc_object *object, struct fc_char
         out->conditions.tax = FC_TAX_EXCLUDED;
 }
 
+/* Reads a node such as {"value": 5, "unit": "EUR"}. Its unit is the currency, unless it has both.
+ */
+static void read_money(struct fc_describer *describer, const struct fc_desc_node *money,
+                       struct fc_charge *out)
+{
+    const enum fc_property currency =
+        fc_desc_has(money, FC_PROP_CURRENCY) ? FC_PROP_CURRENCY : FC_PROP_UNIT;
+    out->amount = fc_desc_first_scalar(describer, money, FC_PROP_VALUE);
+    out->currency = fc_desc_first_scalar(describer, money, currency);
+    (void)fc_desc_read_charge_unit(describer, money, out);
+}
+
 /* A number, {"value": 5, "unit": "EUR"}, or TM Forum's {"taxIncludedAmount": {...}}. */
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static void read_amount(struct fc_describer *describer, const struct fc_desc_node *node,
@@ -34,14 +49,10 @@ static void read_amount(struct fc_describer *describer, const struct fc_desc_nod
     for (uint32_t i = 0; !out->amount && i < amounts.count; i++) {
         struct fc_desc_object *object = &amounts.items[i];
         const struct fc_desc_node *money = object->node;
-        out->amount = money ? fc_desc_first_scalar(describer, money, FC_PROP_VALUE)
-                            : fc_desc_text(describer, object);
-        if (money) {
-            const bool has_currency = fc_desc_has(money, FC_PROP_CURRENCY);
-            out->currency = fc_desc_first_scalar(describer, money,
-                                                 has_currency ? FC_PROP_CURRENCY : FC_PROP_UNIT);
-            (void)fc_desc_read_charge_unit(describer, money, out);
-        }
+        if (money)
+            read_money(describer, money, out);
+        else
+            out->amount = fc_desc_text(describer, object);
         if (out->amount)
             read_amount_name(object, out);
         else if (money && levels > 0)
@@ -55,10 +66,12 @@ static void read_amount(struct fc_describer *describer, const struct fc_desc_nod
     /* Forms leave a zero in a field that was not filled in. */
     if (out->amount && !has_nonzero_digit(out->max_amount) && !out->is_from)
         out->max_amount = NULL;
+    /* "Up to 499" is a range that starts at zero. */
     if (!out->amount && out->max_amount)
         out->amount = "0";
-    const char *percentage =
-        out->amount ? NULL : fc_desc_first_scalar(describer, node, FC_PROP_PERCENTAGE);
+    if (out->amount)
+        return;
+    const char *percentage = fc_desc_first_scalar(describer, node, FC_PROP_PERCENTAGE);
     if (has_nonzero_digit(percentage)) {
         out->amount = percentage;
         out->currency = "%";
@@ -88,13 +101,15 @@ static void read_types(struct fc_describer *describer, const struct fc_desc_node
     const struct fc_desc_objects types = fc_desc_objects_of(describer, node, FC_PROP_PRICE_TYPE);
     for (uint32_t i = 0; i < types.count; i++) {
         const char *text = fc_desc_scalar(describer, &types.items[i]);
-        const struct fc_code *term =
-            text ? fc_code_find(FC_CODES_PRICE_TERM, fc_span_str(text)) : NULL;
-        if (!term && text && fc_iri_ok(text))
+        if (!text)
+            continue;
+        const struct fc_code *term = fc_code_find(FC_CODES_PRICE_TERM, fc_span_str(text));
+        if (!term && fc_iri_ok(text))
             term = fc_code_find(FC_CODES_PRICE_TERM, fc_span_str(fc_iri_local(text)));
+        /* The list has units too. Its words without a family are types, such as "discount". */
         if (term && (!term->family || fc_price_term_is_in(term, "type")))
             apply_type(term, charge);
-        else if (text)
+        else
             fc_desc_void_charge(charge, &types.items[i]);
     }
 }
@@ -121,7 +136,7 @@ struct fc_charge fc_desc_read_charge(struct fc_describer *describer,
 
     /* What is stated within a nested amount takes precedence over what stands beside it. */
     const char *inner_unit = charge.written_unit;
-    const bool has_used_duration = fc_desc_read_charge_unit(describer, node, &charge);
+    const bool is_duration_in_unit = fc_desc_read_charge_unit(describer, node, &charge);
     if (inner_unit)
         charge.written_unit = inner_unit;
     if (!charge.currency)
@@ -134,6 +149,6 @@ struct fc_charge fc_desc_read_charge(struct fc_describer *describer,
         fc_desc_charge_inherit(&charge, &(struct fc_charge){.currency = parent->currency});
         charge.conditions.band = (struct fc_price_band){0};
     }
-    fc_desc_read_conditions(describer, node, &charge, has_used_duration);
+    fc_desc_read_conditions(describer, node, &charge, is_duration_in_unit);
     return charge;
 }
