@@ -26,13 +26,15 @@ static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
             part->digits++;
             continue;
         }
-        const bool is_separator = separator ? c == separator : c == '-' || c == '.' || c == '/';
-        if (!is_separator || part->digits == 0 || count == PARTS_MAX)
+        if (!separator && (c == '-' || c == '.' || c == '/'))
+            separator = c;
+        if (!separator || c != separator || part->digits == 0 || count == PARTS_MAX)
             return 0;
-        separator = c;
         parts[count++] = (struct part){0};
     }
-    return parts[count - 1].digits > 0 ? count : 0;
+    if (parts[count - 1].digits == 0)
+        return 0;
+    return count;
 }
 
 /* Converts a date to days since 1970-01-01. It accepts 29 February in any year. In a common year
@@ -62,6 +64,7 @@ static bool months_to_days(int32_t year, int32_t first_month, int32_t last_month
 bool fc_days_read(struct fc_span text, int32_t *first, int32_t *last)
 {
     struct part parts[PARTS_MAX];
+    /* The time of "2026-12-31T10:00" is ignored. */
     if (text.len > ISO_LEN && text.data[ISO_LEN] == 'T')
         text.len = ISO_LEN;
     unsigned count = read_parts(text, parts);

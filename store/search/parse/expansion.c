@@ -277,8 +277,9 @@ enum fc_word_case fc_word_case_of(struct fc_span text)
 {
     if (text.len == 0 || !fc_ascii_upper(text.data[0]))
         return FC_CASE_LOWER;
-    return text.len > 1 && fc_span_is_made_of(text, FC_ASCII_UPPER) ? FC_CASE_UPPER
-                                                                    : FC_CASE_CAPITALISED;
+    if (text.len > 1 && fc_span_is_made_of(text, FC_ASCII_UPPER))
+        return FC_CASE_UPPER;
+    return FC_CASE_CAPITALISED;
 }
 
 /* Whether its capitals set the word apart from the others: "IT services", "parking in Most". */
@@ -536,15 +537,20 @@ void fc_expansion_find_concepts(struct fc_stemmer *stemmer, int reader_language,
         uint16_t specific = choose_concept(&analysis, segments, i, true);
         uint16_t general = choose_concept(&analysis, segments, i, false);
         for (size_t k = 0; k < segments[i].word_count; k++) {
-            words[i + k].concept = specific != FC_CONCEPT_NONE ? specific : general;
-            words[i + k].languages = languages_of(&segments[i], words[i + k].concept);
-            words[i + k].broader =
-                specific != FC_CONCEPT_NONE ? general : (uint16_t)FC_CONCEPT_NONE;
-            words[i + k].phrase_offset = (uint8_t)k;
-            find_other_concepts(&analysis, &segments[i], i, &words[i + k]);
-            words[i + k].own_concept = segments[i].word_count > 1
-                                           ? choose_own_concept(&analysis, i + k)
-                                           : (uint16_t)FC_CONCEPT_NONE;
+            struct fc_expansion_word *word = &words[i + k];
+            word->concept = specific;
+            word->broader = general;
+            if (specific == FC_CONCEPT_NONE) {
+                word->concept = general;
+                word->broader = FC_CONCEPT_NONE;
+            }
+            word->languages = languages_of(&segments[i], word->concept);
+            word->phrase_offset = (uint8_t)k;
+            find_other_concepts(&analysis, &segments[i], i, word);
+            if (segments[i].word_count > 1)
+                word->own_concept = choose_own_concept(&analysis, i + k);
+            else
+                word->own_concept = FC_CONCEPT_NONE;
         }
     }
 }

@@ -37,6 +37,8 @@ static struct fc_span letters_from(const struct words *words, size_t at)
     return fc_span(words->letters + at, words->len - at);
 }
 
+/* Finds the words at hyphens, before a form factor, and after a brand or a count. So "8xh100sxm"
+ * has the words "8x", "h100" and "sxm". */
 static struct words split(struct fc_span name)
 {
     struct words words = {.is_boundary = {true}};

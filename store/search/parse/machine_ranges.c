@@ -12,6 +12,10 @@
 
 /* -- attributes -------------------------------------------------------------------------------- */
 
+/* A column holds the steps plus one, because 0 means that there is no value. */
+static const uint32_t most_steps = UINT32_MAX - 1;
+
+/* Returns the "TB" of "2 TB". */
 static struct fc_span unit_of(struct fc_span amount)
 {
     size_t len = amount.len;
@@ -23,8 +27,7 @@ static struct fc_span unit_of(struct fc_span amount)
 /* The unit of the upper end also applies to the lower one, as in "1..2TB". */
 static bool read_steps(struct fc_span text, struct fc_attribute_filter *out)
 {
-    const double rounding = 1e-6, most = UINT32_MAX - 1,
-                 steps = fc_attribute_steps_per_unit(out->attribute);
+    const double steps_per_unit = fc_attribute_steps_per_unit(out->attribute);
     double low = 0, high = INFINITY;
     struct fc_range_ends ends;
     if (!fc_range_split(text, &ends) ||
@@ -36,17 +39,17 @@ static bool read_steps(struct fc_span text, struct fc_attribute_filter *out)
         return false;
     const bool excludes_low = ends.exclusive && ends.low.len > 0;
     const bool excludes_high = ends.exclusive && ends.high.len > 0;
-    low = excludes_low ? floor((low * steps) + rounding) + 1 : ceil((low * steps) - rounding);
-    high = excludes_high ? ceil((high * steps) - rounding) - 1 : floor((high * steps) + rounding);
-    out->low = (uint32_t)fmin(fmax(low, 0), most);
-    out->high = (uint32_t)fmin(fmax(high, 0), most);
+    low = fc_range_lowest_whole(low * steps_per_unit, excludes_low);
+    high = fc_range_highest_whole(high * steps_per_unit, excludes_high);
+    out->low = (uint32_t)fmin(fmax(low, 0), most_steps);
+    out->high = (uint32_t)fmin(fmax(high, 0), most_steps);
     return high >= 0;
 }
 
 bool fc_attribute_filter_read(enum fc_attribute attribute, struct fc_span text,
                               struct fc_attribute_filter *out)
 {
-    *out = (struct fc_attribute_filter){.attribute = attribute, .high = UINT32_MAX - 1};
+    *out = (struct fc_attribute_filter){.attribute = attribute, .high = most_steps};
     if (fc_ascii_eq(text, FC_ATTRIBUTE_STATED))
         return true;
     if (fc_attributes[attribute].type == FC_ATTRIBUTE_QUANTITY)
@@ -72,6 +75,9 @@ bool fc_attribute_filter_passes(const struct fc_attribute_filter *filter,
            fc_attribute_filter_has_code(filter, fc_span_str(value->code));
 }
 
+/* -- the default order and grouping ------------------------------------------------------------ */
+
+/* Whether it filters by something in which the sizes of one service differ, such as `ram`. */
 static bool is_size(enum fc_query_field field)
 {
     const enum fc_attribute attribute = fc_field_attribute(field);
@@ -86,7 +92,9 @@ enum fc_query_sort fc_query_order(const struct fc_query *query)
             return query->sort;
         by_size |= is_size(query->terms[i].field);
     }
-    return by_size && query->sort == FC_QUERY_BEST ? FC_QUERY_MONTHLY_UP : query->sort;
+    if (by_size && query->sort == FC_QUERY_BEST)
+        return FC_QUERY_MONTHLY_UP;
+    return query->sort;
 }
 
 enum fc_collapse fc_query_collapse(const struct fc_query *query)
@@ -100,8 +108,11 @@ enum fc_collapse fc_query_collapse(const struct fc_query *query)
         by_provider |= field == FC_QUERY_PROVIDER || field == FC_QUERY_PARTICIPANT;
         by_service |= field == FC_QUERY_VARIANT_OF;
     }
+    /* The query asks for what would be a single group. */
+    if (by_service || (by_size && by_provider))
+        return FC_COLLAPSE_NONE;
     /* A group's cheapest match would hide its largest or dearest. */
-    if (by_service || (by_size && by_provider) || query->sort >= FC_QUERY_MONTHLY_DOWN)
+    if (query->sort == FC_QUERY_MONTHLY_DOWN || query->sort >= FC_QUERY_BY_ATTRIBUTE)
         return FC_COLLAPSE_NONE;
     return by_size ? FC_COLLAPSE_PROVIDER : FC_COLLAPSE_SERVICE;
 }
@@ -132,6 +143,8 @@ static bool read_coordinates(struct fc_span text, struct fc_point *out)
            fabs(out->latitude) <= 90 && fabs(out->longitude) <= 180;
 }
 
+/* Finds "Halle", "Halle (DE)" or "Halle, Germany". The whole text is tried first, because a town's
+ * own name may have brackets or a comma. */
 static struct fc_town find_town(struct fc_span text)
 {
     const struct fc_town town = fc_town_find(text, NULL);
@@ -142,24 +155,30 @@ static struct fc_town find_town(struct fc_span text)
     const size_t at = (size_t)(mark - text.data);
     const char *country =
         fc_country_find(fc_ascii_trim(fc_span(mark + 1, text.len - at - 1 - has_brackets)));
-    return country ? fc_town_find(fc_ascii_trim(fc_span(text.data, at)), country) : town;
+    if (!country)
+        return town;
+    return fc_town_find(fc_ascii_trim(fc_span(text.data, at)), country);
 }
 
 bool fc_circle_read(struct fc_span text, struct fc_circle *out)
 {
     *out = (struct fc_circle){.radius_km = FC_NEAR_DEFAULT_KM};
     text = fc_ascii_trim(text);
+    /* The radius follows a "+" or a space, which is also what a "+" in a URL becomes. */
     for (size_t at = 1; at < text.len; at++) {
+        const bool is_separator = text.data[at] == '+' || text.data[at] == ' ';
         double km;
-        if (memchr("+ ", text.data[at], 2) && read_radius(fc_span_from(text, at + 1), &km)) {
+        if (is_separator && read_radius(fc_span_from(text, at + 1), &km)) {
             out->radius_km = km;
             text = fc_ascii_trim(fc_span(text.data, at));
         }
     }
     if (text.len == 0 || fc_span_contains(text, "+"))
         return false;
-    if (fc_span_is_made_of(text, "0123456789./-"))
-        return (out->has_centre = read_coordinates(text, &out->centre));
+    if (fc_span_is_made_of(text, "0123456789./-")) {
+        out->has_centre = read_coordinates(text, &out->centre);
+        return out->has_centre;
+    }
     out->name = text;
     out->town = find_town(text);
     out->has_centre = out->town.country != NULL;

@@ -47,6 +47,22 @@ bool fc_range_split(struct fc_span text, struct fc_range_ends *out)
     return out->low.len + out->high.len > 0;
 }
 
+static const double rounding_error = 1e-6;
+
+double fc_range_lowest_whole(double low, bool is_excluded)
+{
+    if (is_excluded)
+        return floor(low + rounding_error) + 1;
+    return ceil(low - rounding_error);
+}
+
+double fc_range_highest_whole(double high, bool is_excluded)
+{
+    if (is_excluded)
+        return ceil(high - rounding_error) - 1;
+    return floor(high + rounding_error);
+}
+
 bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high)
 {
     struct fc_range_ends ends;
@@ -155,63 +171,76 @@ bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
     return is_valid && out->low <= out->high;
 }
 
-/* Gives the lowest and highest whole multiples of 1 / `scale` in the range, which may be none. */
+struct whole_range {
+    int64_t low,
+        high; /* inclusive; `low` is above `high` if there is no whole number between them */
+};
+
+/* Multiplies the amounts by `scale`, and gives the whole numbers in that range. `largest` replaces
+ * an open or a higher end, so that it fits in an integer. Returns false if the range is reversed or
+ * lies below zero, as "<0" does. */
 static bool to_whole_numbers(const struct amounts *amounts, double scale, double largest,
-                             int64_t ends[2])
+                             struct whole_range *out)
 {
-    const double rounding = 1e-6;
-    const double low = fmin(amounts->low * scale, largest),
-                 high = fmin(amounts->high * scale, largest);
-    ends[0] = (int64_t)(amounts->excludes_low ? floor(low + rounding) + 1 : ceil(low - rounding));
-    ends[1] =
-        (int64_t)(amounts->excludes_high ? ceil(high - rounding) - 1 : floor(high + rounding));
-    return low <= high && ends[1] >= 0;
+    const double low = fmin(amounts->low * scale, largest);
+    const double high = fmin(amounts->high * scale, largest);
+    out->low = (int64_t)fc_range_lowest_whole(low, amounts->excludes_low);
+    out->high = (int64_t)fc_range_highest_whole(high, amounts->excludes_high);
+    return low <= high && out->high >= 0;
 }
 
 bool fc_range_monthly_read(struct fc_span text, unsigned default_rank, struct fc_monthly_range *out)
 {
+    const double cents_per_unit = 100, most_cents = 1e15;
     struct amounts amounts;
-    int64_t cents[2];
-    if (!read_amounts(text, &amounts) || !to_whole_numbers(&amounts, 100, 1e15, cents) ||
+    struct whole_range cents;
+    if (!read_amounts(text, &amounts) ||
+        !to_whole_numbers(&amounts, cents_per_unit, most_cents, &cents) ||
         (amounts.unit != FC_PER_NOTHING && amounts.unit != FC_PER_MONTH))
         return false;
-    unsigned rank = default_rank > 0 ? default_rank : FC_EURO_RANK;
+    unsigned rank = FC_EURO_RANK;
     if (amounts.currency[0])
         rank = fc_currency_rank(amounts.currency);
-    *out = (struct fc_monthly_range){rank, fc_column_of_monthly(rank, (uint64_t)cents[0]),
-                                     fc_column_of_monthly(rank, (uint64_t)cents[1]), cents[0] == 0};
+    else if (default_rank > 0)
+        rank = default_rank;
+    *out = (struct fc_monthly_range){.currency_rank = rank,
+                                     .low = fc_column_of_monthly(rank, (uint64_t)cents.low),
+                                     .high = fc_column_of_monthly(rank, (uint64_t)cents.high),
+                                     .has_zero = cents.low == 0};
     return rank != 0;
 }
 
 bool fc_range_months_read(struct fc_span text, uint32_t *low, uint32_t *high)
 {
+    const double most_months = 1e9;
     struct amounts amounts;
-    int64_t months[2];
+    struct whole_range months;
     if (!read_amounts(text, &amounts) || amounts.currency[0] || amounts.unit != FC_PER_NOTHING ||
-        !to_whole_numbers(&amounts, 1, 1e9, months))
+        !to_whole_numbers(&amounts, 1, most_months, &months))
         return false;
-    *low = fc_column_of_months((uint32_t)months[0]);
-    *high = fc_column_of_months((uint32_t)months[1]);
+    *low = fc_column_of_months((uint32_t)months.low);
+    *high = fc_column_of_months((uint32_t)months.high);
     return true;
 }
 
 bool fc_range_bbox(struct fc_span text, struct fc_bbox *out)
 {
-    double numbers[4];
-    for (size_t i = 0; i < 4; i++) {
+    enum { WEST, SOUTH, EAST, NORTH, SIDES };
+    static const double limits[SIDES] = {[WEST] = 180, [SOUTH] = 90, [EAST] = 180, [NORTH] = 90};
+    double degrees[SIDES];
+    for (size_t side = 0; side < SIDES; side++) {
         struct fc_span number = text;
-        if (i < 3) {
+        if (side != NORTH) {
             const uint8_t *comma = text.len > 0 ? memchr(text.data, ',', text.len) : NULL;
             if (!comma)
                 return false;
             number.len = (size_t)(comma - text.data);
             text = fc_span(comma + 1, text.len - number.len - 1);
         }
-        const double limit = i % 2 == 0 ? 180 : 90; /* longitude or latitude */
-        if (!fc_decimal_read(trim_spaces(number), &numbers[i]) || numbers[i] < -limit ||
-            numbers[i] > limit)
+        if (!fc_decimal_read(trim_spaces(number), &degrees[side]) ||
+            fabs(degrees[side]) > limits[side])
             return false;
     }
-    *out = (struct fc_bbox){numbers[0], numbers[1], numbers[2], numbers[3]};
+    *out = (struct fc_bbox){degrees[WEST], degrees[SOUTH], degrees[EAST], degrees[NORTH]};
     return out->south <= out->north;
 }

@@ -14,6 +14,11 @@ struct fc_range_ends { /* an empty end is open */
 
 bool fc_range_split(struct fc_span text, struct fc_range_ends *out);
 
+/* Give the lowest whole number that a lower bound admits, and the highest that an upper one does.
+ * They allow for the error of binary fractions: 19.99 * 100 is slightly less than 1999. */
+double fc_range_lowest_whole(double low, bool is_excluded);
+double fc_range_highest_whole(double high, bool is_excluded);
+
 /* The open ends of a range of days. */
 enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
 

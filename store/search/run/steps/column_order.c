@@ -17,10 +17,20 @@ struct top_list {
     uint32_t wanted, count;
     enum fc_column column;
     const struct fc_conversion *conversion; /* of monthly costs; NULL: values count as stored */
-    uint32_t flip;                          /* XORed into values; all ones for ascending order */
+    /* XORed into a value to give its score. Higher scores come first, so an ascending order inverts
+     * all bits. XOR needs no branch, and works on four values at a time. */
+    uint32_t flip;
     /* Whether `wanted` documents have been found. If so, a new one must beat list[wanted - 1]. */
-    bool full;
+    bool is_full;
 };
+
+/* What an enum fc_query_sort asks for. */
+struct order {
+    enum fc_column column;
+    bool is_descending;
+};
+
+enum { NO_VALUE = 0 }; /* in a column, and as the score of such a document */
 
 struct page {
     /* The page's best score and last document number. None of its documents ranks before this
@@ -35,12 +45,16 @@ static uint32_t score_of(const struct top_list *top, uint32_t value)
 {
     if (top->conversion)
         value = fc_conversion_rank(top->conversion, value);
-    return value ? value ^ top->flip : 0;
+    if (value == NO_VALUE)
+        return NO_VALUE;
+    return value ^ top->flip;
 }
 
 static bool is_before(struct fc_ranked a, struct fc_ranked b)
 {
-    return a.score != b.score ? a.score > b.score : a.doc > b.doc;
+    if (a.score != b.score)
+        return a.score > b.score;
+    return a.doc > b.doc;
 }
 
 /* A qsort comparator that puts the best first. It also sorts struct page, whose first member is a
@@ -54,8 +68,8 @@ static int compare_ranked(const void *a, const void *b)
 static void trim_top_list(struct top_list *top)
 {
     qsort(top->list, top->count, sizeof *top->list, compare_ranked);
-    top->full = top->count >= top->wanted;
-    if (top->full)
+    top->is_full = top->count >= top->wanted;
+    if (top->is_full)
         top->count = top->wanted;
 }
 
@@ -64,10 +78,11 @@ static void consider_doc(struct top_list *top, uint32_t doc, uint32_t value)
 {
     const struct fc_ranked ranked = {score_of(top, value), doc};
     if (!is_before(top->after, ranked) ||
-        (top->full && !is_before(ranked, top->list[top->wanted - 1])))
+        (top->is_full && !is_before(ranked, top->list[top->wanted - 1])))
         return;
     top->list[top->count++] = ranked;
-    const uint32_t trim_at = top->full ? 2 * top->wanted : top->wanted;
+    /* The first trim comes early, because it gives the score that later documents must beat. */
+    const uint32_t trim_at = top->is_full ? 2 * top->wanted : top->wanted;
     if (top->count == trim_at)
         trim_top_list(top);
 }
@@ -81,11 +96,12 @@ static uint32_t best_converted_score(const struct top_list *top, const struct fc
     uint32_t best = 0;
     uint32_t best_unconverted[FC_CURRENCIES_MAX + 1] = {0};
     for (uint32_t group = 0; group < FC_COLUMN_GROUPS; group++) {
+        /* Each turn takes the lowest set bit, which stands for one matching document. */
         for (uint32_t mask = walk->masks[group]; mask != 0; mask &= mask - 1) {
             const uint32_t slot = (group * FC_COLUMN_GROUP) + (uint32_t)__builtin_ctz(mask);
             const uint32_t value = fc_column_walk_value(walk, slot);
             const unsigned rank = fc_currency_rank_of_column(value);
-            if (value == 0 || (value ^ top->flip) <= best_unconverted[rank])
+            if (value == NO_VALUE || (value ^ top->flip) <= best_unconverted[rank])
                 continue;
             const uint32_t score = score_of(top, value);
             if (score > limit)
@@ -98,11 +114,36 @@ static uint32_t best_converted_score(const struct top_list *top, const struct fc
     return best;
 }
 
+/* Compares four values at a time, and keeps the best score up to `limit` in each lane. */
+static uint32_t best_stored_score(const struct top_list *top, const struct fc_column_walk *walk,
+                                  uint32_t limit)
+{
+    enum { LANES = sizeof(fc_column_lanes) / sizeof(uint32_t) };
+    fc_column_lanes best = {0};
+    for (size_t group = 0; walk->values && group < FC_COLUMN_GROUPS; group++) {
+        const uint8_t *values = walk->values + (sizeof(uint32_t) * group * FC_COLUMN_GROUP);
+        const uint32_t mask = walk->masks[group];
+        fc_column_lanes bits = {1, 2, 4, 8}; /* each lane's document in `mask` */
+        for (size_t i = 0; mask != 0 && i < FC_COLUMN_GROUP; i += LANES, bits <<= LANES) {
+            const fc_column_lanes value = fc_column_load(values + (sizeof(uint32_t) * i));
+            const fc_column_lanes score = value ^ top->flip;
+            const fc_column_lanes wins =
+                (fc_column_lanes)((value != NO_VALUE) & ((bits & mask) != 0) & (score <= limit) &
+                                  (score > best));
+            best = (score & wins) | (best & ~wins);
+        }
+    }
+    uint32_t highest = 0;
+    for (int lane = 0; lane < LANES; lane++)
+        if (best[lane] > highest)
+            highest = best[lane];
+    return highest;
+}
+
 /* Returns the highest score among the page's matches that can still rank after the paging cursor.
  */
 static uint32_t best_score(const struct top_list *top, const struct fc_column_walk *walk)
 {
-    fc_column_lanes best = {0};
     uint32_t limit = top->after.score;
     /* Among documents with the cursor's score, only those with lower numbers follow it. A page that
      * has no lower numbers can therefore only contribute lower scores. */
@@ -110,22 +151,7 @@ static uint32_t best_score(const struct top_list *top, const struct fc_column_wa
         limit--;
     if (top->conversion)
         return best_converted_score(top, walk, limit);
-    for (size_t group = 0; walk->values && group < FC_COLUMN_GROUPS; group++) {
-        const uint8_t *values = walk->values + (4 * group * FC_COLUMN_GROUP);
-        const uint32_t mask = walk->masks[group];
-        fc_column_lanes bits = {1, 2, 4, 8};
-        for (size_t i = 0; mask != 0 && i < FC_COLUMN_GROUP; i += 4, bits <<= 4) {
-            const fc_column_lanes value = fc_column_load(values + (4 * i));
-            const fc_column_lanes score = value ^ top->flip;
-            const fc_column_lanes wins = (fc_column_lanes)((value != 0) & ((bits & mask) != 0) &
-                                                           (score <= limit) & (score > best));
-            best = (score & wins) | (best & ~wins);
-        }
-    }
-    uint32_t highest = 0;
-    for (int lane = 0; lane < 4; lane++)
-        highest = best[lane] > highest ? best[lane] : highest;
-    return highest;
+    return best_stored_score(top, walk, limit);
 }
 
 /* Considers those of `docs` that lie in the page, newest first. */
@@ -139,7 +165,8 @@ static void consider_page(struct top_list *top, const struct fc_docs *docs, cons
         if (list[i] > page->bound.doc)
             continue;
         const size_t slot = list[i] - first;
-        consider_doc(top, list[i], values ? fc_get_be32(values + 4 * slot) : 0);
+        const uint32_t value = values ? fc_get_be32(values + (sizeof(uint32_t) * slot)) : NO_VALUE;
+        consider_doc(top, list[i], value);
     }
 }
 
@@ -153,21 +180,21 @@ static enum fc_err consider_merged(struct fc_search_run *run, struct top_list *t
         FC_DOCS_CHUNK / FC_COLUMN_PAGE + 2; /* partial ones at both ends */
     size_t count = 0, cap = run->merged_count * pages_per_chunk + 1;
     struct page *pages = malloc(cap * sizeof *pages);
-    enum fc_err err = pages ? FC_OK : FC_E_NOMEM;
+    if (!pages)
+        return FC_E_NOMEM;
     struct fc_column_walk walk = {.run = run, .column = top->column, .docs = docs};
-    while (err == FC_OK && count < cap && fc_column_walk_next(&walk)) {
-        if (top->after.score == 0 && walk.page * FC_COLUMN_PAGE >= top->after.doc)
+    while (count < cap && fc_column_walk_next(&walk)) {
+        if (top->after.score == NO_VALUE && walk.page * FC_COLUMN_PAGE >= top->after.doc)
             break; /* all remaining documents precede the cursor */
         pages[count++] = (struct page){
             {best_score(top, &walk), ((walk.page + 1) * FC_COLUMN_PAGE) - 1}, walk.row};
     }
-    const enum fc_err walk_err = fc_column_walk_end(&walk);
-    err = err == FC_OK ? walk_err : err;
+    const enum fc_err err = fc_column_walk_end(&walk);
 
     if (err == FC_OK)
         qsort(pages, count, sizeof *pages, compare_ranked);
     for (size_t i = 0; err == FC_OK && i < count; i++) {
-        if (top->full && is_before(top->list[top->wanted - 1], pages[i].bound))
+        if (top->is_full && is_before(top->list[top->wanted - 1], pages[i].bound))
             break;
         consider_page(top, docs, &pages[i]);
     }
@@ -175,18 +202,11 @@ static enum fc_err consider_merged(struct fc_search_run *run, struct top_list *t
     return err;
 }
 
-/* Chooses the column to sort by. After a filter such as "<10EUR/month", all hits have a price in
- * that currency and unit, so that unit's column is used. */
-static enum fc_column sort_column(struct fc_search_run *run)
+/* After a filter such as "<10EUR/month", all hits have a price in that currency and unit, so that
+ * unit's column is used. */
+static enum fc_column price_column(struct fc_search_run *run)
 {
     const struct fc_query *query = run->query;
-    if (query->sort >= FC_QUERY_BY_ATTRIBUTE)
-        return fc_column_of_attribute(
-            (enum fc_attribute)((query->sort - FC_QUERY_BY_ATTRIBUTE) / 2));
-    if (query->sort == FC_QUERY_MODIFIED_UP || query->sort == FC_QUERY_MODIFIED_DOWN)
-        return FC_COLUMN_MODIFIED_AT;
-    if (query->sort == FC_QUERY_MONTHLY_UP || query->sort == FC_QUERY_MONTHLY_DOWN)
-        return FC_COLUMN_MONTHLY;
     for (uint16_t i = 0; i < query->clause_count; i++) {
         const struct fc_query_clause *clause = &query->clauses[i];
         const struct fc_query_term *term = &query->terms[clause->first];
@@ -196,6 +216,31 @@ static enum fc_column sort_column(struct fc_search_run *run)
             return fc_column_of_unit(range.unit);
     }
     return FC_COLUMN_PRICE_ORDER;
+}
+
+/* From FC_QUERY_BY_ATTRIBUTE on, each attribute has two sorts: ascending, then descending. */
+static struct order attribute_order(enum fc_query_sort sort)
+{
+    enum { ASCENDING, DESCENDING, DIRECTIONS };
+    const unsigned number = sort - FC_QUERY_BY_ATTRIBUTE;
+    const enum fc_attribute attribute = (enum fc_attribute)(number / DIRECTIONS);
+    return (struct order){.column = fc_column_of_attribute(attribute),
+                          .is_descending = number % DIRECTIONS == DESCENDING};
+}
+
+static struct order order_of(struct fc_search_run *run)
+{
+    const enum fc_query_sort sort = run->query->sort;
+    if (sort >= FC_QUERY_BY_ATTRIBUTE)
+        return attribute_order(sort);
+    if (sort == FC_QUERY_MODIFIED_UP || sort == FC_QUERY_MODIFIED_DOWN)
+        return (struct order){.column = FC_COLUMN_MODIFIED_AT,
+                              .is_descending = sort == FC_QUERY_MODIFIED_DOWN};
+    if (sort == FC_QUERY_MONTHLY_UP || sort == FC_QUERY_MONTHLY_DOWN)
+        return (struct order){.column = FC_COLUMN_MONTHLY,
+                              .is_descending = sort == FC_QUERY_MONTHLY_DOWN};
+    return (struct order){.column = price_column(run),
+                          .is_descending = sort == FC_QUERY_PRICE_DOWN};
 }
 
 /* Considers the documents whose price today is not the stored one, and removes them from `docs`. */
@@ -216,22 +261,25 @@ static enum fc_err consider_dated(struct fc_search_run *run, struct top_list *to
     /* The others have no price, so only the newest can be listed. */
     struct fc_docs *unpriced = fc_docs_and_of(docs, dated->docs);
     uint32_t *list = malloc(top->wanted * sizeof *list);
-    const uint32_t below = top->after.score == 0 ? top->after.doc : UINT32_MAX;
-    const size_t count = unpriced && list ? fc_docs_down(unpriced, below, list, top->wanted) : 0;
+    const uint32_t below = top->after.score == NO_VALUE ? top->after.doc : UINT32_MAX;
+    const bool has_memory = unpriced && list;
+    const size_t count = has_memory ? fc_docs_down(unpriced, below, list, top->wanted) : 0;
     for (size_t i = 0; i < count; i++)
-        consider_doc(top, list[i], 0);
+        consider_doc(top, list[i], NO_VALUE);
     fc_docs_minus(docs, dated->docs);
-    const bool is_complete = unpriced && list;
     fc_docs_destroy(unpriced);
     free(list);
-    return is_complete ? FC_OK : FC_E_NOMEM;
+    return has_memory ? FC_OK : FC_E_NOMEM;
 }
 
 /* Considers all of `docs`, and changes that set. */
 static enum fc_err consider_all(struct fc_search_run *run, struct top_list *top,
                                 struct fc_docs *docs)
 {
-    enum fc_err err = fc_is_price_column(top->column) ? consider_dated(run, top, docs) : FC_OK;
+    enum fc_err err = FC_OK;
+    if (fc_is_price_column(top->column))
+        err = consider_dated(run, top, docs);
+    /* Documents that are not merged yet are in no page. */
     for (uint32_t i = 0; i < run->pending_count; i++) {
         const struct fc_unmerged *pending = &run->pending[i];
         if (fc_docs_has(docs, pending->doc))
@@ -244,20 +292,25 @@ static enum fc_err consider_all(struct fc_search_run *run, struct top_list *top,
     return err;
 }
 
-/* Monthly costs have 31 bits, so the highest bit of a score can say that the offer is current. */
+/* Ranks current offers before outdated ones, in both directions. Monthly costs have only 31 bits,
+ * so `flip` alone decides the highest bit of a score: it is set for the first pass, over the
+ * current offers, and clear for the second. */
 static enum fc_err consider_current_first(struct fc_search_run *run, struct top_list *top,
                                           struct fc_docs *docs)
 {
     const uint32_t current = 1U << 31;
     struct fc_docs *outdated = fc_docs_create();
-    enum fc_err err = outdated ? fc_run_outdated(run, docs, outdated) : FC_E_NOMEM;
+    if (!outdated)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_outdated(run, docs, outdated);
     if (err == FC_OK) {
         fc_docs_minus(docs, outdated);
         top->flip |= current;
         err = consider_all(run, top, docs);
     }
     top->flip &= ~current;
-    if (err == FC_OK && !(top->full && top->list[top->wanted - 1].score >= current))
+    const bool is_full_of_current = top->is_full && top->list[top->wanted - 1].score >= current;
+    if (err == FC_OK && !is_full_of_current)
         err = consider_all(run, top, outdated);
     fc_docs_destroy(outdated);
     return err;
@@ -268,23 +321,22 @@ static enum fc_err consider_current_first(struct fc_search_run *run, struct top_
 enum fc_err fc_run_by_column(struct fc_search_run *run, struct fc_ranked after, uint32_t wanted,
                              struct fc_ranked *list, uint32_t *count)
 {
-    const enum fc_query_sort sort = run->query->sort;
-    const bool ascends = sort == FC_QUERY_MODIFIED_UP || sort == FC_QUERY_PRICE_UP ||
-                         sort == FC_QUERY_MONTHLY_UP ||
-                         (sort >= FC_QUERY_BY_ATTRIBUTE && (sort - FC_QUERY_BY_ATTRIBUTE) % 2 == 0);
+    const struct order order = order_of(run);
     struct top_list top = {.after = after,
                            .list = list,
                            .wanted = wanted,
-                           .column = sort_column(run),
-                           .flip = ascends ? UINT32_MAX : 0};
+                           .column = order.column,
+                           .flip = order.is_descending ? 0 : UINT32_MAX};
     if (top.column == FC_COLUMN_MONTHLY && run->result->conversion.target != 0)
         top.conversion = &run->result->conversion;
     struct fc_docs *docs = fc_docs_copy(run->found);
     if (!docs)
         return FC_E_NOMEM;
-    const enum fc_err err = top.column == FC_COLUMN_MONTHLY
-                                ? consider_current_first(run, &top, docs)
-                                : consider_all(run, &top, docs);
+    enum fc_err err;
+    if (top.column == FC_COLUMN_MONTHLY)
+        err = consider_current_first(run, &top, docs);
+    else
+        err = consider_all(run, &top, docs);
     *count = top.count;
     fc_docs_destroy(docs);
     return err;
