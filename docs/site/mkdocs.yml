@@ -19,12 +19,8 @@ theme:
       primary: indigo
       toggle: {icon: material/weather-sunny, name: Switch to light mode}
 extra_css: [site.css]
-extra_javascript: [search.js]
 
-plugins:
-  - search:
-      # Keeps names such as max-delete and http.listen whole, as search.js does.
-      separator: '[\s,:=/()"]+|--|\.\s'
+plugins: [search] # for the search box; search_index.py replaces the index and the worker
 
 markdown_extensions:
   - attr_list

@@ -140,8 +140,7 @@ def main() -> None:
     if pages.exists():
         shutil.rmtree(pages)
     files = stage_linked_files(pages)
-    for name in "site.css", "search.js":
-        shutil.copy(HERE / name, pages)
+    shutil.copy(HERE / "site.css", pages)
     version = re.findall(r"project\(fedcat VERSION (\S+)", read(ROOT / "CMakeLists.txt"))[0]
     additions = f"site_name: fedcat {version}\nnav: {json.dumps(navigation(files))}\n"
     (folder / "mkdocs.yml").write_text(read(HERE / "mkdocs.yml") + additions, encoding="utf-8")

@@ -80,7 +80,7 @@ try {
   await page.locator("#fedcatbackupold:target").waitFor();
 
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const name of ["index", "start/buyer", "operate/federation", "reference/commands-and-settings"]) {
+  for (const name of ["index", "use/searching", "operate/federation", "reference/commands-and-settings"]) {
     await page.goto(`${base}${name}.html`);
     await page.locator(".md-typeset__scrollwrap").first().waitFor();
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);
