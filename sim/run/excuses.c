@@ -24,7 +24,9 @@ static bool do_peers_share_error(const struct fc_world *world, uint32_t node)
     for (size_t i = 0; i < fc_core_peer_count(fc_world_core(world, node)); i++) {
         enum fc_peer_state state;
         const uint32_t peer = peer_at(world, node, i, &state);
-        if (peer == FC_WORLD_NONE || state != FC_PEER_OPEN)
+        /* A link that has gone silent still looks open, but its peer cannot vote. */
+        if (peer == FC_WORLD_NONE || state != FC_PEER_OPEN ||
+            !fc_network_reaches(fc_world_network(world), node, peer))
             continue;
         linked++;
         sharing += llabs(fc_world_clock_error_ms(world, peer) - error_ms) <= FC_SKEW_MS;
