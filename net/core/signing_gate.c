@@ -79,14 +79,31 @@ static bool is_clock_right(const struct fc_gate *gate, int64_t offset_ms)
            !is_outvoted(gate, offset_ms);
 }
 
+/* Whether the vote on an unconfirmed clock is tied, or awaited peers could still change its
+ * outcome. The first votes after a gap may come from machines whose clocks are wrong too. */
+static bool is_vote_pending(const struct fc_gate *gate, int64_t offset_ms, uint64_t now_us)
+{
+    const struct fc_clock_votes *votes = &gate->evidence.votes;
+    if (is_confirmed(gate, offset_ms) || now_us >= gate->evidence.since_us + FC_GATE_SETTLE_US)
+        return false;
+    return votes->agreeing <= votes->disagreeing + votes->awaited &&
+           votes->disagreeing <= votes->agreeing + votes->awaited;
+}
+
 /* An early date does no lasting harm, so in doubt the earlier of two times is taken. */
 static uint64_t date_ms(const struct fc_gate *gate, uint64_t now_us, uint64_t wall_ms)
 {
     const int64_t offset_ms = fc_clock_offset_ms(now_us, wall_ms);
+    const bool is_pending = is_vote_pending(gate, offset_ms, now_us);
+    if (!is_pending && is_clock_right(gate, offset_ms))
+        return wall_ms;
+
+    /* A vote that is still pending can only make the date earlier. */
+    const int64_t median_offset_ms = gate->evidence.votes.median_offset_ms;
     int64_t others_offset_ms = gate->known_offset_ms;
-    if (has_votes(gate, offset_ms))
-        others_offset_ms = gate->evidence.votes.median_offset_ms;
-    if (is_clock_right(gate, offset_ms) || !fc_clock_has_jumped(others_offset_ms, offset_ms))
+    if (has_votes(gate, offset_ms) && (!is_pending || median_offset_ms < others_offset_ms))
+        others_offset_ms = median_offset_ms;
+    if (!fc_clock_has_jumped(others_offset_ms, offset_ms))
         return wall_ms;
     /* Peers that lie cannot move the date before a time that was confirmed. */
     const uint64_t others_ms = time_at(others_offset_ms, now_us);
