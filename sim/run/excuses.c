@@ -24,9 +24,7 @@ static bool do_peers_share_error(const struct fc_world *world, uint32_t node)
     for (size_t i = 0; i < fc_core_peer_count(fc_world_core(world, node)); i++) {
         enum fc_peer_state state;
         const uint32_t peer = peer_at(world, node, i, &state);
-        /* A link that has gone silent still looks open, but its peer cannot vote. */
-        if (peer == FC_WORLD_NONE || state != FC_PEER_OPEN ||
-            !fc_network_reaches(fc_world_network(world), node, peer))
+        if (peer == FC_WORLD_NONE || state != FC_PEER_OPEN)
             continue;
         linked++;
         sharing += llabs(fc_world_clock_error_ms(world, peer) - error_ms) <= FC_SKEW_MS;
@@ -95,10 +93,21 @@ enum fc_fork_cause fc_excuses_note_fork(struct fc_run *run, uint32_t feed)
     return run->signing.records[feed].may_fork ? FC_FORK_EXCUSED : FC_FORK_UNEXCUSED;
 }
 
-bool fc_excuses_has_forked(const struct fc_run *run, const struct fc_hash *participant)
+bool fc_excuses_may_diverge(const struct fc_run *run, const struct fc_hash *participant)
 {
     if (!run->signing.records)
         return false;
     const uint32_t feed = fc_world_owner_of(run->fleet.world, participant);
-    return feed != FC_WORLD_NONE && run->signing.records[feed].has_forked;
+    if (feed == FC_WORLD_NONE)
+        return false;
+    const uint32_t node = fc_fleet_host(&run->fleet, feed);
+    return run->signing.records[feed].has_forked || run->signing.records[node].is_far_ahead;
+}
+
+bool fc_excuses_has_far_head(const struct fc_run *run)
+{
+    for (uint32_t node = 0; run->signing.records && node < run->total; node++)
+        if (run->signing.records[node].is_far_ahead)
+            return true;
+    return false;
 }

@@ -183,7 +183,7 @@ static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
     struct view *view = ctx;
     struct fc_participant party;
     uint8_t version[8];
-    if (fc_excuses_has_forked(view->run, &feed->participant))
+    if (fc_excuses_may_diverge(view->run, &feed->participant))
         return FC_OK;
     fc_put_be64(version, feed->version);
     bool contested = fc_ledger_participant(view->ledger, &feed->participant, &party) == FC_OK &&
@@ -515,7 +515,7 @@ static void compare_readers(struct fc_run *run, uint32_t a, uint32_t b)
         struct fc_participant party;
         fc_ledger_participant_at(ledger, i, &party);
         struct fc_hash one = shown_of(run, a, &party.id), other = shown_of(run, b, &party.id);
-        if (!fc_hash_eq(&one, &other) && !fc_excuses_has_forked(run, &party.id))
+        if (!fc_hash_eq(&one, &other) && !fc_excuses_may_diverge(run, &party.id))
             fc_promise_broken(run, "readers' views of %s differ between %s and %s",
                               fc_world_owner_name(world, &party.id), fc_world_name(world, a),
                               fc_world_name(world, b));
@@ -595,7 +595,7 @@ static uint32_t who_does_not_know(struct fc_run *run)
 bool fc_promise_all_know(struct fc_run *run)
 {
     return run->fleet.light || run->scenario->dishonest_count != 0 ||
-           who_does_not_know(run) == FC_WORLD_NONE;
+           fc_excuses_has_far_head(run) || who_does_not_know(run) == FC_WORLD_NONE;
 }
 
 static void check_all(struct fc_run *run)

@@ -10,6 +10,8 @@
 enum {
     SECOND_US = 1000 * 1000,
     OPEN_WITHIN_S = 120, /* the longest wait before a dial is retried, and that for a second peer */
+    /* Peers take a head only once its date has come. Simulating a year until then takes hours. */
+    LONGEST_WAIT_MS = 24 * 3600 * 1000,
 };
 
 bool fc_signing_needs_gates(const struct fc_scenario *scenario)
@@ -53,15 +55,23 @@ void fc_signing_alarm(struct fc_run *run)
     fc_run_alarm(run, fc_run_now_us(run) + SECOND_US, FC_ACTION_SIGN, 0);
 }
 
+static void note_future_head(struct fc_run *run, uint32_t node, uint64_t ahead_ms)
+{
+    const uint64_t due_us = fc_run_now_us(run) + (ahead_ms * 1000);
+    if (ahead_ms > LONGEST_WAIT_MS)
+        run->signing.records[node].is_far_ahead = true;
+    else if (due_us > run->signing.due_us)
+        run->signing.due_us = due_us;
+}
+
 void fc_signing_check_date(void *ctx, uint32_t node, enum fc_record_type type, uint64_t time_ms)
 {
     struct fc_run *run = ctx;
     const uint64_t true_ms = fc_world_true_ms(run->fleet.world);
     if (!run->signing.records || time_ms <= true_ms + FC_SKEW_MS)
         return;
-    const uint64_t due_us = fc_run_now_us(run) + ((time_ms - true_ms) * 1000);
-    if (type == FC_RECORD_HEAD && due_us > run->signing.due_us)
-        run->signing.due_us = due_us;
+    if (type == FC_RECORD_HEAD)
+        note_future_head(run, node, time_ms - true_ms);
     if (run->honest[node] && !run->signing.records[node].is_misled)
         fc_promise_broken(run,
                           "%s dated a %s %" PRIu64 " s ahead, although most of its peers' clocks "

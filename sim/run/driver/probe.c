@@ -189,7 +189,7 @@ static void check_members(struct fc_run *run, const struct probe *probes, uint32
     for (uint32_t i = 0; i < fc_world_count(world); i++) {
         for (uint32_t j = 0; j < count && fc_promise_counts(run, i); j++) {
             struct fc_hash owner = fc_world_participant(world, probes[j].feed);
-            if (!holds(run, i, &probes[j]) && !fc_excuses_has_forked(run, &owner))
+            if (!holds(run, i, &probes[j]) && !fc_excuses_may_diverge(run, &owner))
                 fc_promise_broken(
                     run, "%s did not receive %s %u.%llu within %d s on a fault-free network (%s)",
                     fc_world_name(world, i), fc_world_name(world, probes[j].feed),

@@ -112,6 +112,31 @@ static void a_node_that_its_peers_mislead_is_excused(void **state)
     assert_string_equal(rolled_back.failure, "");
 }
 
+/* All nodes mislead each other. A run that waited for their date would take hours. */
+static void a_run_does_not_wait_for_a_head_of_next_year(void **state)
+{
+    (void)state;
+    const struct fc_summary summary =
+        play(FEDERATION WORKLOAD "faults: [{at: 5 s, what: clock-jump, skew: 365 d, for: 3 s}]\n",
+             HEEDED);
+    assert_string_equal(summary.failure, "");
+}
+
+/* In these seeds, a node publishes just after a jump, when the only peers that have answered have
+ * wrong clocks too, or when their votes are tied. */
+static void the_first_votes_after_a_jump_date_nothing_ahead(void **state)
+{
+    static const char *const seeds[] = {"240", "940", "1530"};
+    (void)state;
+    for (size_t i = 0; i < sizeof seeds / sizeof *seeds; i++) {
+        struct fc_scenario scenario;
+        struct fc_error error;
+        assert_int_equal(fc_check_scenario(seeds[i], &scenario, &error), FC_OK);
+        const struct fc_summary summary = play_scenario(&scenario, HEEDED);
+        assert_string_equal(summary.failure, "");
+    }
+}
+
 /* Node 0 returns with the longer branch, which the others refuse for its date. */
 static void an_excused_fork_need_not_converge(void **state)
 {
@@ -167,6 +192,8 @@ int main(void)
         cmocka_unit_test(a_node_that_starts_with_a_wrong_clock_waits),
         cmocka_unit_test(a_node_that_is_rolled_back_alone_waits),
         cmocka_unit_test(a_node_that_its_peers_mislead_is_excused),
+        cmocka_unit_test(a_run_does_not_wait_for_a_head_of_next_year),
+        cmocka_unit_test(the_first_votes_after_a_jump_date_nothing_ahead),
         cmocka_unit_test(an_excused_fork_need_not_converge),
         cmocka_unit_test(check_notices_nodes_that_ignore_their_gates),
         cmocka_unit_test(a_fast_calendar_is_refused),
