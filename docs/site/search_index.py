@@ -11,13 +11,12 @@ import re
 import sys
 from collections import defaultdict
 from collections.abc import Iterator
+from importlib import resources
 from pathlib import Path
 from urllib.parse import urljoin
 
-import mkdocs
-
 HERE = Path(__file__).resolve().parent
-LUNR = Path(mkdocs.__file__).parent / "contrib/search/templates/search/lunr.js"
+LUNR = resources.files("mkdocs") / "contrib/search/templates/search/lunr.js"
 
 # The first prefix of a section's location that fits gives the factor for its score.
 WEIGHTS = [
