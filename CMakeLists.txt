@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(fedcat VERSION 0.6.0 LANGUAGES C
+project(fedcat VERSION 0.7.0 LANGUAGES C
         DESCRIPTION "A peer of a federated catalogue without an operator in the middle")
 
 set(CMAKE_C_STANDARD 11)

@@ -32,7 +32,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: fedcat
-          image: registry.example/fedcat:0.6.0
+          image: registry.example/fedcat:0.7.0
           command:
             - /bin/sh
             - -c
