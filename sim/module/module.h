@@ -15,7 +15,7 @@ enum {
 
 /* The modules that are compiled into the program: X(name, description). */
 #define FC_MODULE_TABLE(X)                                                                         \
-    X(example, "module: push once to `fanout` random links; the example in the manual")            \
+    X(example, "the manual's example of a protocol module: push once to `fanout` random peers")    \
     X(gossipsub, "module: GossipSub 1.2 without peer scoring, for light nodes")
 
 /* A module with values for its parameters. */

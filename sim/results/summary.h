@@ -14,9 +14,9 @@
     X(NODES_UP, "nodes_up", "", "nodes up at the end")                                             \
     X(DELTAS, "deltas", "", "measured deltas")                                                     \
     X(RUN_US, "run_us", "us", "virtual time of the run")                                           \
-    X(DELIVERIES, "deliveries", "", "delivered (delta, node) pairs")                               \
-    X(DELIVERY, "delivery", "1", "share of the expected (delta, node) pairs that were delivered")  \
-    X(DELIVERY_MIN, "delivery_min", "1", "the same, for the worst delta")                          \
+    X(DELIVERIES, "deliveries", "", "deliveries of a delta to a node")                             \
+    X(DELIVERY, "delivery", "1", "share of the expected deliveries that took place")               \
+    X(DELIVERY_MIN, "delivery_min", "1", "lowest `delivery` of any single delta")                  \
     X(ATOMIC, "atomic", "1", "share of deltas that reached every node")                            \
     X(LATENCY_MEAN_US, "latency_mean_us", "us", "latency to each node: mean")                      \
     X(LATENCY_P50_US, "latency_p50_us", "us", "latency to each node: median")                      \
@@ -29,19 +29,28 @@
     X(LAST_P99_US, "last_p99_us", "us", "latency to a delta's last node: 99th percentile")         \
     X(LAST_MAX_US, "last_max_us", "us", "latency to a delta's last node: maximum")                 \
     X(LAST_RATIO_P99, "last_ratio_p99", "1",                                                       \
-      "latency to the last node / direct latency to the farthest node: 99th percentile")           \
-    X(RMR, "rmr", "1", "relative message redundancy: payloads / (nodes reached - 1) - 1, mean")    \
+      "latency to a delta's last node, as a multiple of the direct latency to the farthest "       \
+      "node: 99th percentile")                                                                     \
+    X(RMR, "rmr", "1",                                                                             \
+      "relative message redundancy: mean number of surplus copies of a delta per receiver")        \
     X(DUPLICATES, "duplicates", "", "duplicate payloads received")                                 \
-    X(LDH_MEAN, "ldh_mean", "1", "last delivery hop: hops to the farthest node, mean")             \
-    X(LDH_MAX, "ldh_max", "", "last delivery hop: maximum")                                        \
-    X(CONTROL, "control", "1", "dissemination control messages per delta, mean")                   \
-    X(BYTES, "bytes", "B", "bytes on all links since `measure: from`")                             \
-    X(BYTES_PAYLOAD, "bytes_payload_per_node", "B", "bytes sent per node, mean: payload")          \
-    X(BYTES_CONTROL, "bytes_control_per_node", "B", "the same: announcements, grafts, prunes")     \
-    X(BYTES_MEMBERSHIP, "bytes_membership_per_node", "B", "the same: membership")                  \
-    X(BYTES_SYNC, "bytes_sync_per_node", "B", "the same: catch-up and anti-entropy")               \
-    X(BYTES_OTHER, "bytes_other_per_node", "B", "the same: everything else")                       \
-    X(BYTES_FLOOR, "bytes_floor", "B", "minimum possible: what each node had to receive")          \
+    X(LDH_MEAN, "ldh_mean", "1",                                                                   \
+      "hops that a delta took to its farthest node (last delivery hop): mean")                     \
+    X(LDH_MAX, "ldh_max", "", "hops that a delta took to its farthest node: maximum")              \
+    X(CONTROL, "control", "1", "the broadcast protocol's control messages per delta: mean")        \
+    X(BYTES, "bytes", "B", "bytes sent on all links from `measure.from` on")                       \
+    X(BYTES_PAYLOAD, "bytes_payload_per_node", "B",                                                \
+      "mean bytes that a node sent to broadcast deltas")                                           \
+    X(BYTES_CONTROL, "bytes_control_per_node", "B",                                                \
+      "mean bytes that a node sent to steer the broadcast (announcements, grafts, prunes)")        \
+    X(BYTES_MEMBERSHIP, "bytes_membership_per_node", "B",                                          \
+      "mean bytes that a node sent to set up and keep links")                                      \
+    X(BYTES_SYNC, "bytes_sync_per_node", "B",                                                      \
+      "mean bytes that a node sent for catch-up and anti-entropy")                                 \
+    X(BYTES_OTHER, "bytes_other_per_node", "B",                                                    \
+      "mean bytes that a node sent for any other purpose")                                         \
+    X(BYTES_FLOOR, "bytes_floor", "B",                                                             \
+      "minimum possible traffic: the sum of what the nodes had to receive")                        \
     X(BYTES_RATIO, "bytes_ratio", "1", "bytes / bytes_floor")                                      \
     X(DEGREE_MEAN, "degree_mean", "1", "final overlay: links per node, mean")                      \
     X(DEGREE_MAX, "degree_max", "", "final overlay: links per node, maximum")                      \
@@ -51,18 +60,23 @@
     X(COMPONENTS, "components", "", "final overlay: connected components")                         \
     X(FAULTS, "faults", "", "faults that ended")                                                   \
     X(CONVERGE_MAX_US, "converge_max_us", "us",                                                    \
-      "time from the end of a fault until the nodes running then had caught up: maximum")          \
-    X(HEAL_BYTES, "heal_bytes", "B", "bytes sent during those times, excluding newer deltas")      \
-    X(HEAL_MISSING, "heal_missing", "B", "bytes missing when faults ended, each counted once")     \
-    X(HEAL_RATIO, "heal_ratio", "1", "heal_bytes / heal_missing, if every fault converged")        \
+      "longest time that the running nodes took to catch up after a fault ended")                  \
+    X(HEAL_BYTES, "heal_bytes", "B",                                                               \
+      "bytes sent while nodes caught up after faults, excluding newer deltas")                     \
+    X(HEAL_MISSING, "heal_missing", "B",                                                           \
+      "bytes that nodes lacked when faults ended; overlapping faults do not count them twice")     \
+    X(HEAL_RATIO, "heal_ratio", "1",                                                               \
+      "heal_bytes / heal_missing, if the nodes converged after every fault")                       \
     X(EVENTS, "events", "", "simulation events")                                                   \
     X(WALL_US, "wall_us", "us", "wall-clock time of the run")                                      \
     X(CPU_US, "cpu_us", "us", "CPU time of the run")                                               \
     X(EVENTS_PER_S, "events_per_s", "1", "events per second of wall-clock time")                   \
     X(RSS_BYTES, "rss_bytes", "B", "peak resident memory")                                         \
-    X(RSS_PER_NODE, "rss_bytes_per_node", "B", "the same / nodes")                                 \
+    X(RSS_PER_NODE, "rss_bytes_per_node", "B",                                                     \
+      "peak resident memory divided by the number of nodes")                                       \
     X(ROWS, "rows", "", "rows per replica at the end, mean")                                       \
-    X(ROWS_GROWTH, "rows_growth", "1", "the same / rows per replica at the midpoint of the run")   \
+    X(ROWS_GROWTH, "rows_growth", "1",                                                             \
+      "`rows` at the end, divided by its value at the midpoint of the run")                        \
     X(STARTUP_US, "startup_us", "us", "start-up: time until the overlay had formed")               \
     X(STARTUP_DELTAS, "startup_deltas", "", "measured deltas that belong to start-up")             \
     X(CATCH_UPS, "catch_ups", "", "completed catch-ups of nodes that joined or restarted")         \
@@ -72,26 +86,34 @@
     X(CROSS_BORDER, "cross_border", "1", "share of the bytes whose route crosses a border")        \
     X(CROSS_BORDER_BYTES, "cross_border_bytes", "B", "bytes whose route crosses a border")         \
     X(EDGE_BYTES, "edge_bytes", "B", "bytes carried by the topology's edges: sum over all edges")  \
-    X(EDGE_UTILIZATION_MAX, "edge_utilization_max", "1", "mean load / speed of the busiest edge")  \
+    X(EDGE_UTILIZATION_MAX, "edge_utilization_max", "1",                                           \
+      "mean load of the busiest edge, divided by its speed")                                       \
     X(NEWCOMERS, "newcomers", "", "honest nodes that joined with a bootstrap list")                \
-    X(NEWCOMERS_JUDGED, "newcomers_judged", "", "newcomers observed for all of `eclipsed_after`")  \
-    X(ECLIPSED, "eclipsed", "", "judged newcomers that got no honest head in time")                \
-    X(ECLIPSED_SHARE, "eclipsed_share", "1", "share of the judged newcomers that were eclipsed")   \
+    X(NEWCOMERS_JUDGED, "newcomers_judged", "",                                                    \
+      "newcomers that were observed for the whole period `bootstrap.eclipsed_after`")              \
+    X(ECLIPSED, "eclipsed", "",                                                                    \
+      "newcomers that were observed for that whole period, and got no up-to-date version of an "   \
+      "honest node's feed in it")                                                                  \
+    X(ECLIPSED_SHARE, "eclipsed_share", "1", "share of `newcomers_judged` that were eclipsed")     \
     X(ECLIPSED_WITH_HONEST, "eclipsed_with_honest_peer", "",                                       \
-      "eclipsed newcomers whose list had an honest peer")                                          \
+      "eclipsed newcomers whose bootstrap list had an honest peer")                                \
     X(FIRST_HEAD_MEAN_US, "first_head_mean_us", "us",                                              \
-      "time to the first honest head of newcomers that were not eclipsed: mean")                   \
+      "mean time until a newcomer first got an up-to-date version of an honest node's feed, "      \
+      "excluding eclipsed newcomers")                                                              \
     X(STORE_BYTES, "store_bytes", "B", "size of a running full node's store at the end: mean")     \
-    X(FRESHNESS, "freshness", "1", "share of the copies of feeds that are up to date, over time")  \
-    X(AGE_MAX_US, "age_max_us", "us", "time that a copy of a feed was out of date: maximum")       \
+    X(FRESHNESS, "freshness", "1",                                                                 \
+      "share of the nodes' copies of feeds that are up to date, averaged over time")               \
+    X(AGE_MAX_US, "age_max_us", "us",                                                              \
+      "longest time for which a node's copy of a feed was out of date")                            \
     X(FRESHNESS_DOMESTIC, "freshness_domestic", "1",                                               \
-      "share of the copies in their feed's own country that are up to date, over time")            \
+      "share of domestic copies (those in the publisher's country) that are up to date, "          \
+      "averaged over time")                                                                        \
     X(AGE_DOMESTIC_MAX_US, "age_domestic_max_us", "us",                                            \
-      "time that a copy in its feed's own country was out of date: maximum")                       \
+      "longest time for which a copy in the publisher's country was out of date")                  \
     X(DECISION_MAX_US, "decision_max_us", "us",                                                    \
-      "time from a governors' decision until every running honest node has it: maximum")           \
+      "longest time that a governors' decision took to reach every running honest node")           \
     X(EDGE_UTILIZATION_PEAK, "edge_utilization_peak", "1",                                         \
-      "load / speed of the busiest edge in its busiest interval")
+      "load of the busiest edge in its busiest interval, divided by its speed")
 
 enum fc_measure {
 #define FC_MEASURE_ENUM(id, name, unit, text) FC_MEASURE_##id,
@@ -105,8 +127,8 @@ enum fc_measure {
 #define FC_CLASS_MEASURE_TABLE(X)                                                                  \
     X(NODES, "nodes", "", "nodes that took part")                                                  \
     X(PUBLISHED, "published", "", "measured deltas that they published")                           \
-    X(DELIVERIES, "deliveries", "", "delivered (delta, node) pairs")                               \
-    X(DELIVERY, "delivery", "1", "share of the expected (delta, node) pairs that were delivered")  \
+    X(DELIVERIES, "deliveries", "", "deliveries of a delta to a node")                             \
+    X(DELIVERY, "delivery", "1", "share of the expected deliveries that took place")               \
     X(LATENCY_MEAN_US, "latency_mean_us", "us", "latency to each node: mean")                      \
     X(LATENCY_P50_US, "latency_p50_us", "us", "latency to each node: median")                      \
     X(LATENCY_P95_US, "latency_p95_us", "us", "latency to each node: 95th percentile")             \
@@ -116,8 +138,10 @@ enum fc_measure {
     X(BYTES_DOWN, "bytes_down_per_node", "B", "bytes received per node, mean")                     \
     X(DEGREE_MEAN, "degree_mean", "1", "final overlay: links per node, mean")                      \
     X(STORE_BYTES, "store_bytes", "B", "size of a running full node's store at the end: mean")     \
-    X(FRESHNESS, "freshness", "1", "share of the copies of feeds that are up to date, over time")  \
-    X(AGE_MAX_US, "age_max_us", "us", "time that a copy of a feed was out of date: maximum")       \
+    X(FRESHNESS, "freshness", "1",                                                                 \
+      "share of the nodes' copies of feeds that are up to date, averaged over time")               \
+    X(AGE_MAX_US, "age_max_us", "us",                                                              \
+      "longest time for which a node's copy of a feed was out of date")                            \
     X(BYTES_UP_MAX, "bytes_up_max", "B", "bytes sent by the busiest node")
 
 enum fc_class_measure {

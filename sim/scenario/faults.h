@@ -47,22 +47,24 @@ enum fc_fault_trait {
       "Each of the nodes is cut off from all others")                                              \
     X(with, FREEZE, freeze, "freeze",                                                              \
       FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED | FC_FAULT_NESTS,                               \
-      "Running nodes hang with their connections open, and continue where they were after `for`")  \
+      "Running nodes hang with their connections open. After `for`, they continue where they "     \
+      "stopped")                                                                                   \
     X(with, CUT, cut, "cut", FC_WITH_PICK,                                                         \
       "The nodes' links are reset once, losing messages in flight")                                \
     X(with, SITE_DOWN, site_down, "site-down",                                                     \
       FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_MENDED | FC_FAULT_OF_UNDERLAY,      \
-      "Sites leave the topology and routes are recomputed: `sites`, all sites of `countries`, "    \
-      "those "                                                                                     \
-      "of `nodes`, or a `share` or `count` of all sites")                                          \
+      "Sites fail, and routes are recomputed. Name them in `sites`, or give a `share` or "         \
+      "`count` of all sites. `countries` and `nodes` select the sites of those countries or "      \
+      "nodes")                                                                                     \
     X(with, EDGE_DOWN, edge_down, "edge-down",                                                     \
       FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_EDGES | FC_FAULT_OF_SOME | FC_FAULT_MENDED |        \
           FC_FAULT_OF_UNDERLAY,                                                                    \
-      "Edges leave the topology and routes are recomputed: `edges`, a `share` or `count` of all "  \
-      "edges, or those that join `sites`, `countries` or the sites of `nodes` to the rest")        \
+      "Edges fail, and routes are recomputed. Name them in `edges`, or give a `share` or "         \
+      "`count` of all edges. `sites`, `countries` and `nodes` select the edges that connect "      \
+      "those places to the rest of the topology")                                                  \
     X(with, DISK_FULL, disk_full, "disk-full",                                                     \
       FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_MENDED | FC_FAULT_NESTS,            \
-      "The nodes' commits fail")                                                                   \
+      "The nodes cannot write to their databases")                                                 \
     X(with, SKEW, skew, "skew",                                                                    \
       FC_WITH_FOR | FC_WITH_PICK | FC_WITH_SKEW | FC_FAULT_OF_FULL | FC_FAULT_NESTS,               \
       "The nodes' clocks are off by `skew`")                                                       \
@@ -71,7 +73,7 @@ enum fc_fault_trait {
       "Messages to and from the nodes take `factor` times as long")                                \
     X(with, LOSS, loss, "loss",                                                                    \
       FC_WITH_FOR | FC_WITH_PICK | FC_WITH_LOSS | FC_FAULT_MENDED | FC_FAULT_NESTS,                \
-      "The nodes' links lose a share `loss` of messages, overriding the links' own loss")          \
+      "The nodes' links lose the share of messages given in `loss`, which overrides links.loss")   \
     X(with, CHURN, churn, "churn", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_TURNOVER | FC_WITH_DOWN,   \
       "The nodes crash at a `rate` or after each `session`, and restart after `down`")             \
     X(with, TRACE, trace, "trace", FC_WITH_FOR | FC_WITH_PATH,                                     \
@@ -79,7 +81,8 @@ enum fc_fault_trait {
     X(with, JOIN, join, "join", FC_WITH_COUNT | FC_FAULT_DECIDES,                                  \
       "`count` new participants are admitted, with one node each")                                 \
     X(with, LEAVE, leave, "leave", FC_WITH_COUNT | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,            \
-      "The `count` earliest joiners leave: governors remove them, and their nodes stop")           \
+      "The first `count` participants that joined during the run leave. Governors remove them, "   \
+      "and their nodes stop")                                                                      \
     X(with, REVOKE, revoke, "revoke",                                                              \
       FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                       \
       "Governors revoke the nodes' operators")                                                     \
@@ -99,46 +102,57 @@ enum fc_fault_trait {
       "Governors take down one document of each operator")                                         \
     X(with, RECOVER, recover, "recover",                                                           \
       FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                       \
-      "The operators' keys are recovered: their feeds open a new incarnation")                     \
+      "The operators use their recovery keys to replace their feed keys")                          \
     X(with, ROTATE, rotate, "rotate", FC_FAULT_OF_FULL | FC_FAULT_DECIDES,                         \
-      "Governors rotate the charter")                                                              \
+      "Governors sign a new charter, which replaces one governor")                                 \
     X(with, RIVALS, rivals, "rivals",                                                              \
       FC_WITH_FOR | FC_FAULT_OF_FULL | FC_FAULT_MENDED | FC_FAULT_DECIDES,                         \
-      "Governors sign two rival charters with the same predecessor; finally all operators pin "    \
-      "one")                                                                                       \
+      "Governors sign two rival charters with the same predecessor. When the fault ends, all "     \
+      "operators choose (pin) the same one")                                                       \
     X(with, GOVERN, govern, "govern", FC_WITH_FOR | FC_WITH_RATE | FC_FAULT_OF_FULL,               \
-      "A random governance action from those above, for one operator, at a `rate`")                \
+      "Random governance actions happen at the given `rate`. Each is a `rotate`, a `rivals`, or "  \
+      "one of these for one operator: `revoke`, `remove`, `readmit`, `renew`, `expire`, "          \
+      "`takedown` or `recover`")                                                                   \
     X(with, STRAY_LIST, stray_list, "stray-list", FC_FAULT_OF_FULL,                                \
-      "A stranger submits a carry list that no charter commits to")                                \
+      "A non-member submits a carry list that belongs to no charter. A carry list names the "      \
+      "decisions that stay in force under a new charter")                                          \
     X(with, RETIRED_KEY, retired_key, "retired-key",                                               \
       FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,                                          \
-      "After a `rotate`, the retired governors certify the operators with the highest numbers")    \
+      "After a `rotate`, the former governors try to block the operators' future certificates, "   \
+      "by signing certificates with the highest possible sequence numbers")                        \
     X(with, LATE_RIVAL, late_rival, "late-rival",                                                  \
       FC_WITH_FOR | FC_FAULT_OF_FULL | FC_FAULT_MENDED,                                            \
-      "After a `rotate`, running nodes pin the charter, and the retired governors sign a rival "   \
-      "and its successors; finally the other nodes pin")                                           \
+      "After a `rotate`, the running nodes pin the new charter. The former governors then try "    \
+      "to undo it with a chain of rival charters. When the fault ends, the other nodes pin the "   \
+      "new charter too")                                                                           \
     X(with, IMPOSE_KEY, impose_key, "impose-key",                                                  \
       FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,                                          \
-      "Governors give the operators feed keys of their own, and the owners recover")               \
+      "Governors replace the operators' feed keys with keys that the governors hold. The "         \
+      "operators take their feeds back with their recovery keys")                                  \
     X(with, CLAIM_NODE, claim_node, "claim-node",                                                  \
-      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL, "Another member claims each node's key") \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,                                          \
+      "Another member claims each selected node's key as its own")                                 \
     X(with, ABUSE, abuse, "abuse", FC_WITH_FOR | FC_WITH_RATE | FC_FAULT_OF_FULL,                  \
-      "A random one of the last five, or a `rotate`, at a `rate`")                                 \
+      "Random abuses of governance happen at the given `rate`. Each is one of `stray-list`, "      \
+      "`retired-key`, `late-rival`, `impose-key`, `claim-node` and `rotate`")                      \
     X(with, RANDOM, random, "random", FC_WITH_FOR | FC_WITH_RATE,                                  \
-      "A random transient fault from those above but `freeze`, on a few nodes, at a `rate`")       \
+      "Short random faults hit a few nodes at the given `rate`. Each is one of `crash`, "          \
+      "`partition`, `isolate`, `cut`, `loss` and `slow`. With full nodes, it can also be "         \
+      "`disk-full`, `skew`, `join`, `recover` or `rotate`")                                        \
     X(with, CLOCK_JUMP, clock_jump, "clock-jump",                                                  \
       FC_WITH_FOR | FC_WITH_PICK | FC_WITH_SKEW | FC_FAULT_OF_FULL | FC_FAULT_MENDED |             \
           FC_FAULT_NESTS | FC_FAULT_GATED,                                                         \
-      "The nodes' clocks jump by `skew`, and back after `for`. All nodes use the signing gate")    \
+      "The nodes' clocks jump by `skew`, and jump back after `for`. In such a run, all nodes "     \
+      "check with their peers before they sign (the signing gate)")                                \
     X(with, ROLLBACK, rollback, "rollback",                                                        \
       FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_GATED,                              \
-      "The nodes' disks are saved, and after `for` the nodes restart from these snapshots. All "   \
-      "nodes use the signing gate")                                                                \
+      "Snapshots of the nodes' disks are taken. After `for`, the nodes restart from these "        \
+      "snapshots. As with `clock-jump`, all nodes use the signing gate")                           \
     X(with, EDGE_CHANGE, edge_change, "edge-change",                                               \
       FC_WITH_FOR | FC_WITH_PICK | FC_WITH_QUALITY | FC_FAULT_OF_SOME | FC_FAULT_MENDED |          \
           FC_FAULT_OF_UNDERLAY | FC_FAULT_OF_EDGES,                                                \
-      "Edges, selected as for `edge-down`, get another `latency`, `jitter` or `loss`. Routes "     \
-      "stay")
+      "Edges get a different `latency`, `jitter` or `loss`, but routes do not change. Select "     \
+      "the edges as for `edge-down`")
 
 enum fc_fault_kind {
 #define FC_FAULT_ENUM(with, id, name, word, traits, text) FC_FAULT_##id,
@@ -149,16 +163,20 @@ enum fc_fault_kind {
 
 /* X(id, word, description) of Byzantine behaviours; sim/run/lie.c implements them. */
 #define FC_DISHONESTY_TABLE(X)                                                                     \
-    X(FORK, "fork", "Sign two heads at one version and show them to different peers")              \
+    X(FORK, "fork",                                                                                \
+      "Sign two different changes with the same version number, and show them to different "       \
+      "peers")                                                                                     \
     X(WITHHOLD, "withhold", "Neither forward nor serve other participants' data")                  \
     X(STALE, "stale", "Respond with stale state")                                                  \
     X(FLOOD, "flood", "Flood peers with useless messages")                                         \
     X(SIGNATURE, "signature", "Send records with invalid signatures")                              \
-    X(ROOT, "root", "Sign heads with a root that they cannot serve")                               \
+    X(ROOT, "root",                                                                                \
+      "Sign a version of their feed whose root hash matches no data that they can serve")          \
     X(ANNOUNCE, "announce", "Announce data that they do not have")                                 \
     X(GARBAGE, "garbage", "Send messages with randomly corrupted bytes")                           \
     X(ECLIPSE, "eclipse",                                                                          \
-      "Collude against newcomers: show and recommend only each other, and take their links")
+      "Collude to isolate new nodes: tell them only about other attackers, and occupy their "      \
+      "links")
 
 enum fc_dishonesty {
 #define FC_DISHONESTY_ENUM(id, word, text) FC_DISHONEST_##id,

@@ -44,7 +44,7 @@ static const char *const jitter_words[] = {"uniform",   "normal", "exponential",
                                            "lognormal", "pareto", NULL};
 static const char *const jitter_meanings[] = {
     "from 0 to `jitter`",
-    "mean 0 and standard deviation `jitter`; a message never takes less than no time",
+    "with mean 0 and standard deviation `jitter`; a message's total delay is never negative",
     "with mean `jitter`",
     "with mean `jitter`; see `jitter_shape`",
     "heavy-tailed, with mean `jitter`; see `jitter_shape`",
@@ -95,7 +95,8 @@ static const struct fc_field file_fields[] = {
      AT(fc_scenario, small),
      .kind = FC_FIELD_TEXTS,
      .max = FC_SCENARIO_SMALL_MAX,
-     .help = "Assignments, as for --set, that cut the run to a few seconds"},
+     .help = "The settings that --small applies to cut the run to a few seconds, each written as "
+             "for --set"},
 };
 
 #define FEDERATION fc_federation_spec
@@ -107,14 +108,16 @@ static const struct fc_field federation_fields[] = {
      .preset = 12,
      .word = "file",
      .word_value = 0,
-     .help = "Nodes at the start; 'file': as many as the topology's sites and the placement give"},
+     .help = "Number of nodes at the start. With 'file', the number follows from the topology's "
+             "sites and the placement"},
     {.name = "kind",
      WORDS(FEDERATION, kind) = node_words,
-     .help = "full: the whole core with a replica; light: only the membership and broadcast "
-             "modules, for 100,000 nodes"},
+     .help = "A full node runs the whole protocol and stores the catalogue. A light node runs "
+             "only the membership and broadcast protocols, which allows runs of 100,000 nodes"},
     {.name = "store",
      WORDS(FEDERATION, store) = store_words,
-     .help = "Replica storage; lmdb: on disk, for up to 500 nodes"},
+     .help = "Where full nodes store their data. lmdb stores it on disk, and works for up to 500 "
+             "nodes"},
     {.name = "start",
      WORDS(FEDERATION, start) = start_words,
      .help =
@@ -129,40 +132,43 @@ static const struct fc_field federation_fields[] = {
      .word = "nodes",
      .word_value = 0,
      .min = 1,
-     .help = "Publishing participants, assigned to the nodes in turn; 'nodes': one per node"},
+     .help = "Number of participants that publish. They are assigned to the nodes in turn; "
+             "'nodes' means one per node"},
     {.name = "governors",
      COUNT(FEDERATION, governors),
      .min = 1,
      .max = FC_GOVERNORS_MAX,
      .preset = 3,
-     .help = "Keys named in the charter; more than half must sign"},
+     .help = "Number of governors. More than half of them must sign each decision"},
     {.name = "view",
      NAMES(FEDERATION, view) = view_names,
      .meanings = view_meanings,
-     .help = "How nodes choose their peers; static: the topology's own edges"},
+     .help = "The membership protocol, by which nodes choose their peers"},
     {.name = "active",
      COUNT(FEDERATION, active),
      .min = 1,
      .max = FC_PEERS_ACTIVE_MAX,
      .word = "view",
      .word_value = 0,
-     .help = "Maximum broadcast links per node; 'view': the membership module's default"},
+     .help = "Maximum number of broadcast links per node. 'view' uses the membership protocol's "
+             "default"},
     {.name = "spread",
      NAMES(FEDERATION, spread) = spread_names,
      .meanings = spread_meanings,
      .or_module = true,
      .help =
-         "How updates are broadcast over those links; also the name or path of your own module"},
+         "The broadcast protocol. You can also give the name or path of your own protocol module"},
     {.name = "fanout",
      COUNT(FEDERATION, fanout),
      .min = 1,
      .max = FC_PEERS_ACTIVE_MAX,
      .preset = 4,
-     .help = "With spread: eager, the number of peers each node pushes to"},
+     .help = "Number of peers to which each node pushes a delta. Only `eager` and protocol "
+             "modules use it"},
     {.name = "dials_only",
      SHARE(FEDERATION, dials_only_ppm),
      .max = 999000,
-     .help = "Share of nodes without an endpoint: they connect out but accept no connections"},
+     .help = "Share of the nodes that make outgoing connections but accept none"},
     {.name = "checkpoints",
      AT(FEDERATION, checkpoints),
      .kind = FC_FIELD_FLAG,
@@ -173,7 +179,8 @@ static const struct fc_field federation_fields[] = {
      .min = 1,
      .max = 10000000,
      .preset = 1,
-     .help = "Calendar speed-up for dates and heartbeats: at 52560, ten minutes are a year"},
+     .help = "Speeds up the calendar that dates and heartbeats follow. At 52560, a year passes "
+             "in ten simulated minutes"},
     {.name = "batch",
      TIME(FEDERATION, batch_us),
      .max = SECOND_US,
@@ -190,17 +197,18 @@ static const struct fc_field federation_fields[] = {
      .min = 1,
      .max = FC_CONTENT_BYTES_MAX,
      .preset = 1000,
-     .help = "Stored (compressed) size of each of their documents"},
+     .help = "Stored (compressed) size of each initial entry's document"},
 };
 
 static const char *const place_words[] = {"site", "country", "even", "random", NULL};
 static const char *const class_place_words[] = {"site",   "country",   "even",
                                                 "random", "placement", NULL};
 static const char *const place_meanings[] = {
-    "The sites in turn, in the topology's order",
-    "The countries in turn; within a country its sites in turn, the one with most edges first",
-    "Evenly spaced over the topology's list of sites",
-    "Each node at a random site",
+    "Nodes go to the sites in turn, in the topology's order",
+    "Nodes go to the countries in turn. Within a country, they go to the sites in turn, starting "
+    "with the site that has the most edges",
+    "Nodes are spaced evenly over the topology's list of sites",
+    "Each node goes to a random site",
 };
 
 #define PLACEMENT fc_placement_spec
@@ -214,7 +222,8 @@ static const struct fc_field placement_fields[] = {
      .min = 1,
      .max = FC_SCENARIO_NODES_MAX,
      ANY,
-     .help = "Instead of federation.nodes: this many nodes per site, or per country"},
+     .help = "Number of nodes at each site, or in each country with `by: country`. Use it "
+             "instead of federation.nodes"},
     {.name = "sites",
      AT(PLACEMENT, place.where),
      .kind = FC_FIELD_SITES,
@@ -235,8 +244,8 @@ static const struct fc_field placement_fields[] = {
      .max = MINUTE_US,
      .word = "default",
      .word_value = 0,
-     .help = "One-way latency between two nodes at one site; 'default': 250 us on a graph, "
-             "otherwise the latency at distance 0"},
+     .help = "One-way latency between two nodes at the same site. The default is 250 us if the "
+             "topology has edges. Otherwise it is the topology's latency for a distance of 0"},
 };
 
 #define LINKS fc_links_spec
@@ -256,8 +265,8 @@ static const struct fc_field links_fields[] = {
      .max = 100000,
      .word = "default",
      .word_value = 0,
-     .help = "For lognormal, the standard deviation of the logarithm (default 1); for pareto, the "
-             "tail index, above 1 (default 2.5)"},
+     .help = "For lognormal jitter, the standard deviation of the logarithm (default: 1). For "
+             "pareto jitter, the tail index, which must be above 1 (default: 2.5)"},
     {.name = "bandwidth",
      BANDWIDTHS(LINKS, bandwidth_bps),
      ANY,
@@ -275,29 +284,30 @@ static const struct fc_field links_fields[] = {
     {.name = "loss",
      SHARE(LINKS, loss_ppm),
      .max = LOSS_PPM_MAX,
-     .help = "Share of messages lost; on ordered links this appears as retransmission delay"},
+     .help = "Share of messages that are lost. As in TCP, they are retransmitted, so the loss "
+             "appears as delay"},
     {.name = "duplicate",
      SHARE(LINKS, duplicate_ppm),
      .max = ALL_PPM,
-     .help = "Share of messages that arrive twice; ordered links drop the copy"},
+     .help = "Share of messages that arrive twice. As in TCP, the second copy is dropped"},
     {.name = "reorder",
      SHARE(LINKS, reorder_ppm),
      .max = ALL_PPM,
-     .help = "Share of messages reordered; ordered links wait for them"},
+     .help = "Share of messages that arrive out of order. As in TCP, later messages wait for them"},
     {.name = "queue",
      COUNT(LINKS, queue_max),
      .min = 1,
      .max = 1000000,
      ANY,
-     .help = "Messages in flight before a link blocks"},
+     .help = "Number of messages that can be in flight before a link blocks"},
     {.name = "silence",
      TIME(LINKS, silence_us),
      .min = 1,
      .max = YEAR_US,
      .word = "pings",
      .word_value = 0,
-     .help = "A perfect failure detector closes a silent link after this long; 'pings': nodes find "
-             "out as real ones do"},
+     .help = "Time after which a perfect failure detector closes a link that no longer carries "
+             "messages. With 'pings', nodes detect the failure by pinging, as real nodes do"},
 };
 
 #define CLASS fc_class_spec
@@ -310,23 +320,24 @@ static const struct fc_field class_fields[] = {
      AT(CLASS, pick),
      .kind = FC_FIELD_COUNT_OF,
      .max = FC_SCENARIO_NODES_MAX,
-     .help = "Size: this many random nodes; a class without a size takes the remaining nodes"},
+     .help = "Number of nodes in the class, chosen at random. A class without `count`, `share`, "
+             "`nodes` or `each` takes the remaining nodes"},
     {.name = "share",
      AT(CLASS, pick),
      .kind = FC_FIELD_SHARE_OF,
      .max = ALL_PPM,
-     .help = "Size: a random share of all nodes"},
+     .help = "Share of all nodes that are in the class, chosen at random"},
     {.name = "nodes",
      AT(CLASS, pick),
      .kind = FC_FIELD_NODES,
      .max = FC_SCENARIO_NODES_MAX - 1,
-     .help = "Size: these nodes, numbered from 0"},
+     .help = "The nodes in the class, numbered from 0"},
     {.name = "each",
      COUNT(CLASS, place.each),
      .min = 1,
      .max = FC_SCENARIO_NODES_MAX,
      ANY,
-     .help = "Size: this many nodes per site, or per country with place: country"},
+     .help = "Number of the class's nodes at each site, or in each country with `place: country`"},
     {.name = "place",
      WORDS(CLASS, place.rule) = class_place_words,
      .preset = FC_PLACE_INHERITED,
@@ -361,7 +372,7 @@ static const struct fc_field class_fields[] = {
      .max = MINUTE_US,
      .help = "Time to verify a new delta before accepting and forwarding it; a node verifies one "
              "at a time"},
-    {.name = "view", LABEL(CLASS, view), .help = "Membership module, instead of federation.view"},
+    {.name = "view", LABEL(CLASS, view), .help = "Membership protocol, instead of federation.view"},
     {.name = "active",
      COUNT(CLASS, active),
      .min = 1,
@@ -371,7 +382,7 @@ static const struct fc_field class_fields[] = {
      .help = "Maximum broadcast links per node, instead of federation.active"},
     {.name = "spread",
      LABEL(CLASS, spread),
-     .help = "Broadcast module, instead of federation.spread"},
+     .help = "Broadcast protocol, instead of federation.spread"},
     {.name = "fanout",
      COUNT(CLASS, fanout),
      .min = 1,
@@ -389,14 +400,16 @@ static const struct fc_field class_fields[] = {
      .max = FC_SCENARIO_NODES_MAX,
      .word = "view",
      .word_value = 0,
-     .help = "Dial-only nodes that each node serves before it is full; 'view': the default"},
+     .help = "Maximum number of dial-only nodes that each node of this class serves. 'view' uses "
+             "the membership protocol's default"},
     {.name = "hubs",
      LABEL(CLASS, hubs),
-     .help = "A class of nodes to which these stay linked, like a daemon's `hubs`; up to 16 for "
-             "each node"},
+     .help = "Name of a class of hubs. Each node stays linked to up to 16 of these hubs, as with "
+             "a real node's `hubs` setting"},
     {.name = "hubs_by",
      WORDS(CLASS, hubs_by) = hubs_by_words,
-     .help = "class: each node names all nodes of `hubs`; country: only those in its own country"},
+     .help = "With 'class', each node uses all the hubs that `hubs` names. With 'country', it "
+             "uses only those in its own country"},
     {.name = "publishes",
      AT(CLASS, publishes),
      .kind = FC_FIELD_FLAG,
@@ -424,7 +437,7 @@ static const struct fc_field workload_fields[] = {
     {.name = "even",
      AT(WORKLOAD, even),
      .kind = FC_FIELD_FLAG,
-     .help = "Evenly spaced in time; otherwise a Poisson process"},
+     .help = "Whether deltas are evenly spaced in time. Otherwise they follow a Poisson process"},
     {.name = "in_turn",
      AT(WORKLOAD, in_turn),
      .kind = FC_FIELD_FLAG,
@@ -440,7 +453,8 @@ static const struct fc_field workload_fields[] = {
      AT(WORKLOAD, zipf_milli),
      .quantity = FC_QUANTITY_FACTOR,
      .max = 10000,
-     .help = "Skew exponent of publishing across feeds; 0: uniform"},
+     .help = "Zipf exponent for choosing the feed that publishes. With 0, all feeds are equally "
+             "likely"},
     {.name = "burst",
      COUNT(WORKLOAD, burst),
      .min = 1,
@@ -465,8 +479,8 @@ static const struct fc_field workload_fields[] = {
     {.name = "shared",
      SHARE(WORKLOAD, shared_ppm),
      .max = ALL_PPM,
-     .help = "Share of each document that is common to its feed, so that a large delta compresses; "
-             "about 95 % in a price list"},
+     .help = "Share of each document that is the same in all documents of its feed. This lets "
+             "large deltas compress. In a price list, it is about 95 %"},
     {.name = "updates",
      SHARE(WORKLOAD, update_ppm),
      .max = ALL_PPM,
@@ -476,7 +490,8 @@ static const struct fc_field workload_fields[] = {
      .max = ALL_PPM,
      .help = "Share of operations that delete an entry"},
     {.name = "class", LABEL(WORKLOAD, class_name), 
-     .help = "Publish only at nodes of this class; if it has `count: 0`, at those that join it"},
+     .help = "Publish only at nodes of this class. If the class has `count: 0`, the nodes that "
+             "join it later publish"},
 };
 
 #define FAULT fc_fault_spec
@@ -486,7 +501,7 @@ static const struct fc_field fault_fields[] = {
      .needed_by = EVERY,
      .meanings = fault_meanings,
      .help = "The kind of fault"},
-    {.name = "at", TIME(FAULT, at_us), .max = YEAR_US, .help = "When"},
+    {.name = "at", TIME(FAULT, at_us), .max = YEAR_US, .help = "When the fault begins"},
     {.name = "every",
      TIME(FAULT, every_us),
      .min = SECOND_US,
@@ -501,37 +516,38 @@ static const struct fc_field fault_fields[] = {
      .word = "good",
      .word_value = 0,
      .of = GOES_WITH(FC_WITH_FOR),
-     .help = "Duration; 'good': until the end of the run"},
+     .help = "How long the fault lasts. 'good' means for good: until the end of the run"},
     {.name = "share",
      AT(FAULT, pick),
      .kind = FC_FIELD_SHARE_OF,
      .max = ALL_PPM,
      .of = GOES_WITH(FC_WITH_PICK),
-     .help = "Node selection: a random share of the nodes; default: all"},
+     .help = "Selects this share of the nodes at random. A fault without a selection affects all "
+             "nodes"},
     {.name = "count",
      AT(FAULT, pick),
      .kind = FC_FIELD_COUNT_OF,
      .max = FC_SCENARIO_NODES_MAX,
      .of = GOES_WITH(FC_WITH_PICK | FC_WITH_COUNT),
      .needed_by = GOES_WITH(FC_WITH_COUNT),
-     .help = "Node selection: this many random nodes; for join: how many join"},
+     .help = "Selects this many nodes at random. In a `join` fault, it is the number of new nodes"},
     {.name = "nodes",
      AT(FAULT, pick),
      .kind = FC_FIELD_NODES,
      .max = FC_SCENARIO_NODES_MAX - 1,
      .of = GOES_WITH(FC_WITH_PICK),
-     .help = "Node selection: these nodes, numbered from 0"},
+     .help = "Selects these nodes, numbered from 0"},
     {.name = "countries",
      AT(FAULT, pick),
      .kind = FC_FIELD_COUNTRIES,
      .max = ALL_PPM,
      .of = GOES_WITH(FC_WITH_PICK),
-     .help = "Node selection: nodes in these countries, or in a share of all countries"},
+     .help = "Selects the nodes in these countries, or in a share of all countries"},
     {.name = "sites",
      AT(FAULT, pick),
      .kind = FC_FIELD_SITES,
      .of = GOES_WITH(FC_WITH_PICK),
-     .help = "Node selection: nodes at these sites"},
+     .help = "Selects the nodes at these sites"},
     {.name = "edges",
      AT(FAULT, pick),
      .kind = FC_FIELD_EDGES,
@@ -540,8 +556,8 @@ static const struct fc_field fault_fields[] = {
     {.name = "class",
      LABEL(FAULT, pick.class_name),
      .of = GOES_WITH(FC_WITH_PICK) | 1u << FC_FAULT_JOIN,
-     .help = "Node selection: this class, or with share, count or countries a part of it; for "
-             "join: the class of the new nodes"},
+     .help = "Selects the nodes of this class. Add `share`, `count` or `countries` to select "
+             "only some of them. In a `join` fault, it is the class of the new nodes"},
     {.name = "parts",
      COUNT(FAULT, parts),
      .min = 2,
@@ -549,7 +565,8 @@ static const struct fc_field fault_fields[] = {
      .word = "none",
      .word_value = 0,
      .of = GOES_WITH(FC_WITH_PARTS),
-     .help = "Split into this many equal random parts, instead of selected nodes against the rest"},
+     .help = "Split the network into this many random parts of equal size, instead of cutting "
+             "off selected nodes"},
     {.name = "skew",
      AT(FAULT, skew_ms),
      .quantity = FC_QUANTITY_OFFSET,
@@ -592,7 +609,7 @@ static const struct fc_field fault_fields[] = {
      .max = TURNOVER_PPM_MAX,
      .of = GOES_WITH(FC_WITH_TURNOVER),
      .word = "none",
-     .help = "Share of the nodes that crash per unit of time; or give `session`"},
+     .help = "Share of the nodes that crash per unit of time. Give either this or `session`"},
     {.name = "rate",
      AT(FAULT, per_hour),
      .quantity = FC_QUANTITY_RATE,
@@ -619,7 +636,8 @@ static const struct fc_field fault_fields[] = {
      .max = 100000,
      .word = "none",
      .of = GOES_WITH(FC_WITH_DOWN),
-     .help = "Its shape: needed for weibull, and above 1 for pareto and lomax"},
+     .help = "Shape parameter of the distribution. It is required for weibull, pareto and lomax, "
+             "and must be above 1 for pareto and lomax"},
     {.name = "session",
      TIME(FAULT, session_us),
      .min = 1000,
@@ -638,7 +656,8 @@ static const struct fc_field fault_fields[] = {
      .max = 100000,
      .word = "none",
      .of = GOES_WITH(FC_WITH_DOWN),
-     .help = "Its shape: needed for weibull, and above 1 for pareto and lomax"},
+     .help = "Shape parameter of the distribution. It is required for weibull, pareto and lomax, "
+             "and must be above 1 for pareto and lomax"},
     {.name = "path",
      AT(FAULT, path),
      .kind = FC_FIELD_TEXT,
@@ -663,27 +682,28 @@ static const struct fc_field dishonest_fields[] = {
      .help = "The nodes are honest until this time"},
     {.name = "class",
      LABEL(DISHONEST, pick.class_name),
-     .help = "Node selection: this class, or with share, count or countries a part of it"},
+     .help = "Selects the nodes of this class. Add `share`, `count` or `countries` to select "
+             "only some of them"},
     {.name = "share",
      AT(DISHONEST, pick),
      .kind = FC_FIELD_SHARE_OF,
      .max = ALL_PPM,
-     .help = "Node selection: a random share of the nodes"},
+     .help = "Selects this share of the nodes at random"},
     {.name = "count",
      AT(DISHONEST, pick),
      .kind = FC_FIELD_COUNT_OF,
      .max = FC_SCENARIO_NODES_MAX,
-     .help = "Node selection: this many random nodes"},
+     .help = "Selects this many nodes at random"},
     {.name = "nodes",
      AT(DISHONEST, pick),
      .kind = FC_FIELD_NODES,
      .max = FC_SCENARIO_NODES_MAX - 1,
-     .help = "Node selection: these nodes, numbered from 0"},
+     .help = "Selects these nodes, numbered from 0"},
     {.name = "countries",
      AT(DISHONEST, pick),
      .kind = FC_FIELD_COUNTRIES,
      .max = ALL_PPM,
-     .help = "Node selection: nodes in these countries, or in a share of all countries"},
+     .help = "Selects the nodes in these countries, or in a share of all countries"},
     {.name = "to_class",
      LABEL(DISHONEST, to.class_name),
      .of = WITHHOLD_ONLY,
@@ -716,13 +736,13 @@ static const struct fc_field dishonest_fields[] = {
      AT(DISHONEST, stages),
      .kind = FC_FIELD_FLAG,
      .of = WITHHOLD_ONLY,
-     .help = "Seem useful: give each dial-only victim that connects a valid record that nobody "
-             "else has"},
+     .help = "Try to seem useful: whenever a dial-only victim connects, give it a valid record "
+             "that no other node has"},
     {.name = "stall",
      AT(DISHONEST, stalls),
      .kind = FC_FIELD_FLAG,
      .of = WITHHOLD_ONLY,
-     .help = "Offer the heads, and leave requests for their entries unanswered"},
+     .help = "Tell peers of the withheld changes, but leave requests for entries unanswered"},
 };
 
 #define BOOTSTRAP fc_bootstrap_spec
@@ -730,15 +750,17 @@ static const struct fc_field dishonest_fields[] = {
 static const struct fc_field bootstrap_fields[] = {
     {.name = "class",
      LABEL(BOOTSTRAP, class_name),
-     .help = "The class of the bootstrap peers; its nodes stay on the lists when they are down"},
+     .help = "The class from which bootstrap peers are taken. Its nodes are listed even when "
+             "they are down"},
     {.name = "peers",
      COUNT(BOOTSTRAP, peers),
      .min = 1,
      .max = FC_PEERS_ACTIVE_MAX,
      .word = "none",
      .word_value = 0,
-     .help = "Peers in each newcomer's list, drawn from `class` or else from the reachable "
-             "nodes; 'none': the whole class, or else one honest node"},
+     .help = "Number of peers on each list. They are drawn from `class` if it is set, and "
+             "otherwise from all reachable nodes. With 'none', a list has the whole class, or "
+             "one honest node if no class is set"},
     {.name = "honest",
      COUNT(BOOTSTRAP, honest),
      .max = FC_PEERS_ACTIVE_MAX,
@@ -754,7 +776,8 @@ static const struct fc_field bootstrap_fields[] = {
      .min = 1,
      .max = YEAR_US,
      .preset = MINUTE_US,
-     .help = "A newcomer is eclipsed if it has no honest head this long after it joined"},
+     .help = "A new node counts as eclipsed if, this long after joining, it has no up-to-date "
+             "version of any other honest node's feed"},
 };
 
 static const struct fc_field run_fields[] = {
@@ -768,11 +791,11 @@ static const struct fc_field run_fields[] = {
      TIME(fc_scenario, settle_us),
      .max = YEAR_US,
      .preset = 2 * MINUTE_US,
-     .help = "Maximum extra time for all nodes to converge"},
+     .help = "How much longer the run may continue so that all nodes can converge"},
     {.name = "probe",
      AT(fc_scenario, probe),
      .kind = FC_FIELD_FLAG,
-     .help = "Whether to check the further invariants of `fedcat-sim check` at the end"},
+     .help = "Whether the run ends with the additional checks that `fedcat-sim check` makes"},
 };
 static const struct fc_field measure_fields[] = {
     {.name = "from",
@@ -787,55 +810,58 @@ static const struct fc_field expect_fields[] = {
      SHARE(EXPECT, delivery_ppm_min),
      .max = ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At least: share of deltas delivered, over all honest nodes that are up"},
+     .help = "Lower limit for the share of deltas delivered to the honest nodes that are up"},
     {.name = "redundancy",
      RATIO(EXPECT, redundancy_ppm_max),
      .max = 1000 * ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At most: copies of a delta beyond the one each node needs"},
+     .help = "Upper limit for the mean number of surplus copies of a delta that a node receives"},
     {.name = "bytes_ratio",
      RATIO(EXPECT, bytes_ratio_ppm_max),
      .max = 1000 * ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At most: all bytes on all links / the minimum possible"},
+     .help = "Upper limit for the total traffic, as a multiple of the minimum possible traffic"},
     {.name = "last_ratio",
      RATIO(EXPECT, last_ratio_ppm_max),
      .max = 1000 * ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At most: time to the last node (99th percentile) / direct latency to the farthest"},
+     .help = "Upper limit for the time that a delta takes to reach its last node, as a multiple "
+             "of the direct latency to the farthest node. It applies to the 99th percentile"},
     {.name = "converge",
      TIME(EXPECT, converge_us_max),
      .max = YEAR_US,
      NOT_ASKED(UINT64),
-     .help = "At most: longest time to converge after a fault healed"},
+     .help = "Upper limit for the time that the nodes take to converge after any fault ends"},
     {.name = "heal_bytes",
      RATIO(EXPECT, heal_bytes_ratio_ppm_max),
      .max = 1000 * ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At most: bytes sent after faults healed / bytes missing"},
+     .help = "Upper limit for the traffic of recovering from faults, as a multiple of the data "
+             "that the nodes lacked"},
     {.name = "growth",
      RATIO(EXPECT, growth_ppm_max),
      .max = 1000 * ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At most: rows per replica at the end / at the midpoint of the run"},
+     .help = "Upper limit for the factor by which the number of rows in a node's database grows "
+             "in the second half of the run"},
     {.name = "memory",
      AT(EXPECT, memory_bytes_max),
      .quantity = FC_QUANTITY_SIZE,
      .min = 1000000,
      .max = 1000000000000000,
      NOT_ASKED(UINT64),
-     .help = "At most: memory used by the simulator"},
+     .help = "Upper limit for the memory that the simulator uses"},
     {.name = "speed",
      AT(EXPECT, speed_milli_min),
      .quantity = FC_QUANTITY_FACTOR,
      .max = 1000000000,
      NOT_ASKED(UINT32),
-     .help = "At least: virtual time / wall-clock time"},
+     .help = "Lower limit for the simulator's speed: simulated time divided by wall-clock time"},
     {.name = "eclipsed",
      SHARE(EXPECT, eclipsed_ppm_max),
      .max = ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At most: share of the newcomers that are eclipsed"},
+     .help = "Upper limit for the share of new nodes that attackers cut off from the honest nodes"},
 };
 
 #define SECTION(table) .fields = table, .field_count = COUNT_OF(table)
@@ -876,11 +902,13 @@ const struct fc_section fc_sections[FC_SECTIONS] = {
                               .help =
                                   "A list of Byzantine behaviours and the nodes that show them"},
     [FC_SECTION_BOOTSTRAP] = {"bootstrap", SECTION(bootstrap_fields), MAP(bootstrap),
-                              .help = "The bootstrap lists of nodes that join"},
+                              .help = "The lists of peers that new nodes contact first when they "
+                                      "join"},
     [FC_SECTION_RUN] = {"run", SECTION(run_fields), .help = "The length of the run"},
     [FC_SECTION_MEASURE] = {"measure", SECTION(measure_fields), .help = "The measurement period"},
     [FC_SECTION_EXPECT] = {"expect", SECTION(expect_fields), MAP(expect),
-                           .help = "Results that the run must achieve; 'any': not checked"},
+                           .help = "Results that the run must achieve. A key that is set to "
+                                   "'any' is not checked"},
 };
 
 const struct fc_section *fc_section_find(const char *name)

@@ -11,16 +11,16 @@
     X(fc_view_registry, "registry",                                                                \
       "a few near and random links, chosen from the signed node registry; used by the daemon")     \
     X(fc_view_hyparview, "hyparview",                                                              \
-      "HyParView as published: joins by random walk, shuffled passive views")                      \
+      "HyParView as in its paper: nodes join by a random walk, and shuffle their passive views")   \
     X(fc_view_all, "all",                                                                          \
       "full mesh: each node dials up to 64 others and accepts all incoming links")                 \
-    X(fc_view_static, "static", "only the topology's own edges")
+    X(fc_view_static, "static", "nodes link only along the topology's edges")
 
 #define FC_SPREAD_TABLE(X)                                                                         \
     X(fc_spread_plumtree, "plumtree",                                                              \
       "one tree per feed, with announcements on the other links; used by the daemon")              \
     X(fc_spread_plumtree_shared, "plumtree-shared",                                                \
-      "Plumtree as published: one tree for all feeds")                                             \
+      "Plumtree as in its paper: one tree for all feeds")                                          \
     X(fc_spread_eager, "eager", "push once to `fanout` random peers, without repair")              \
     X(fc_spread_flood, "flood", "push to every peer that is not known to have the delta")
 

@@ -186,9 +186,10 @@ static void put_topology(bool markdown, struct fc_buf *out)
         fc_buf_text(&text, kind_word(i));
     }
     put_row(markdown, "kind", fc_buf_span(&text), fc_span_str("whole"),
-            fc_span_str("The topology generator; it determines the other keys"), out);
+            fc_span_str("The topology generator. It determines which other keys apply"), out);
     put_row(markdown, "file", fc_span_str("path"), fc_span_str("none"),
-            fc_span_str("Instead of a kind: a topology file, relative to the scenario's directory"),
+            fc_span_str("A topology file to read instead of generating a topology. The path is "
+                        "relative to the scenario's directory"),
             out);
     for (int i = 0; i < FC_IMPORT_LATENCY; i++) /* the others are among the generators' keys */
         put_row(markdown, fc_import_params[i].key, fc_span_str("text, with a file"),
@@ -212,8 +213,9 @@ static void put_topology(bool markdown, struct fc_buf *out)
 static void put_modules(bool markdown, struct fc_buf *out)
 {
     put_row(markdown, "NAME.file", fc_span_str("path or name"), fc_span_str("NAME"),
-            fc_span_str("The shared object, relative to the scenario's directory; or a module to "
-                        "search for there, in FEDCAT_MODULE_PATH and among the shipped ones"),
+            fc_span_str("Path of the shared object, relative to the scenario's directory. A "
+                        "plain name is looked up in that directory, in FEDCAT_MODULE_PATH and "
+                        "among the shipped modules"),
             out);
     put_row(markdown, "NAME.PARAMETER", fc_span_str("as the module declares"), fc_span_str(""),
             fc_span_str("`fedcat-sim list --module NAME` shows the parameters and their defaults"),

@@ -32,34 +32,49 @@ enum {
 };
 #define AT(member) offsetof(struct fc_topology_spec, member)
 const struct fc_topology_param fc_topology_params[] = {
-    {"nodes", "N", "Number of nodes (100)", ALL, FC_TOPOLOGY_COUNT, AT(nodes), 1,
+    {"nodes", "N", "Number of nodes (default: 100)", ALL, FC_TOPOLOGY_COUNT, AT(nodes), 1,
      FC_TOPOLOGY_NODES_MAX},
-    {"latency", "TIME", "One-way latency: 10ms for all, a uniform range such as 5ms..80ms, or map",
+    {"latency", "TIME",
+     "One-way latency: a fixed value such as 10ms, a uniform range such as 5ms..80ms, or map to "
+     "derive it from distances",
      ALL, FC_TOPOLOGY_LATENCY, AT(latency)},
-    {"inflation", "X", "Ratio of fibre length to great-circle distance, for map latencies (1.5)",
+    {"inflation", "X",
+     "Ratio of fibre length to great-circle distance, for map latencies (default: 1.5)",
      ALL, FC_TOPOLOGY_FACTOR, AT(latency.inflation_permille)},
-    {"hop", "TIME", "Delay added to each map latency for routers and the last mile (1ms)", ALL,
+    {"hop", "TIME",
+     "Delay added to each map latency for routers and the last mile (default: 1ms)", ALL,
      FC_TOPOLOGY_TIME, AT(latency.hop_us)},
     {"countries", "LIST",
-     "Codes of the countries to place nodes in on the map, such as DE,FR,PT, or EU for the 27 member "
-     "states (all 32)", ALL,
+     "Countries in which to place nodes, such as DE,FR,PT. EU stands for the 27 member states "
+     "(default: all 32 countries of the map)", ALL,
      FC_TOPOLOGY_COUNTRIES, AT(countries)},
-    {"hubs", "N", "Hubs per country (map: 0, no hubs; two-tier: 1)", BIT(MAP) | BIT(TWO_TIER),
+    {"hubs", "N",
+     "Hubs per country. The default is 0 on a map, and 1 in a two-tier topology",
+     BIT(MAP) | BIT(TWO_TIER),
      FC_TOPOLOGY_COUNT, AT(hubs), 0, 1000},
-    {"hub-degree", "K", "Links from a hub to other hubs; 0: to all (0)", BIT(TWO_TIER),
+    {"hub-degree", "K",
+     "Number of links from each hub to other hubs. The default, 0, links it to all of them",
+     BIT(TWO_TIER),
      FC_TOPOLOGY_COUNT, AT(hub_degree), 0, 10000},
-    {"rows", "N", "A divisor of the number of nodes (the one nearest its square root)", BIT(TORUS),
+    {"rows", "N",
+     "Number of rows, which must divide the number of nodes. By default, the grid is as nearly "
+     "square as possible", BIT(TORUS),
      FC_TOPOLOGY_COUNT, AT(rows), 1, FC_TOPOLOGY_NODES_MAX},
     {"probability", "P",
-     "Erdos-Renyi: probability of an edge (2 ln n / n); Watts-Strogatz: of rewiring an end (0.1)",
+     "In an Erdos-Renyi graph, the probability of each edge, by default 2 ln n / n. In a "
+     "Watts-Strogatz graph, the probability of rewiring each end of an edge, by default 0.1",
      BIT(ERDOS_RENYI) | BIT(WATTS_STROGATZ), FC_TOPOLOGY_SHARE, AT(probability)},
     {"edges", "M", "Exact number of edges, instead of a probability", BIT(ERDOS_RENYI),
      FC_TOPOLOGY_WIDE, AT(edges), 1, FC_TOPOLOGY_EDGES_MAX},
-    {"degree", "K", "Links per node (4); Watts-Strogatz: before rewiring, must be even",
+    {"degree", "K",
+     "Links per node, by default 4. In a Watts-Strogatz graph, this is the number before "
+     "rewiring, and it must be even",
      BIT(REGULAR) | BIT(WATTS_STROGATZ), FC_TOPOLOGY_COUNT, AT(degree), 1, 10000},
-    {"edges-per-node", "M", "Edges added by each new node (3)", BIT(BARABASI_ALBERT),
+    {"edges-per-node", "M", "Edges added by each new node, by default 3", BIT(BARABASI_ALBERT),
      FC_TOPOLOGY_COUNT, AT(edges_per_node), 1, 10000},
-    {"giant", "yes|no", "Keep the largest component of a disconnected graph instead of retrying",
+    {"giant", "yes|no",
+     "If the graph is disconnected, keep its largest component instead of generating another "
+     "graph",
      FALLS_APART, FC_TOPOLOGY_FLAG, AT(giant)},
     {0},
 };
