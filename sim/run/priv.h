@@ -306,7 +306,7 @@ void fc_promise_started(struct fc_run *run, uint32_t node);
 /* All honest nodes that are up and reach each other hold the same. */
 bool fc_promise_is_converged(struct fc_run *run);
 bool fc_promise_all_know(struct fc_run *run); /* that they are in sync */
-/* A member's by the charter in force. */
+/* Whether some member claims the node under the charter in force, so that peers may serve it. */
 bool fc_promise_is_member(struct fc_run *run, uint32_t node);
 /* Whether the invariants apply: the node is honest, up, a member's, and can reach another. */
 bool fc_promise_counts(struct fc_run *run, uint32_t node);

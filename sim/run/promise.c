@@ -281,12 +281,15 @@ static const struct fc_ledger *present_ledger(struct fc_run *run)
 
 /* Which members can link to each other, given that dial-only nodes accept no connections. */
 
-/* Whether a full node is a member's, according to `ledger`. */
+/* Whether `ledger` lists a full node under its real operator. Another member's false claim keeps
+ * the node of a removed member in the ledger, but without an endpoint at which to dial it. */
 static bool reach_is_member(const struct fc_run *run, const struct fc_ledger *ledger, uint32_t node)
 {
     struct fc_key key = fc_world_node_key(run->fleet.world, node);
+    struct fc_hash operator_id = fc_world_participant(run->fleet.world, node);
     struct fc_node known;
-    return fc_ledger_node(ledger, &key, &known) == FC_OK;
+    return fc_ledger_own_node(ledger, &key, &operator_id, &known) == FC_OK &&
+           fc_hash_eq(&known.participant, &operator_id);
 }
 
 /* The peer is a running honest member that the node knows of, and one of them can be dialled. */
@@ -365,7 +368,9 @@ static void warn_of_stranded(struct fc_run *run)
 bool fc_promise_is_member(struct fc_run *run, uint32_t node)
 {
     const struct fc_ledger *present = present_ledger(run);
-    return present && reach_is_member(run, present, node);
+    struct fc_key key = fc_world_node_key(run->fleet.world, node);
+    struct fc_node known;
+    return present && fc_ledger_node(present, &key, &known) == FC_OK;
 }
 
 bool fc_promise_counts(struct fc_run *run, uint32_t node)
