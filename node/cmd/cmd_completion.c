@@ -87,9 +87,11 @@ const struct fc_command fc_command_completion = {
     .name = "completion",
     .args = "[bash | zsh | fish | words -- WORD...]",
     .summary = "Print a shell's completion script",
-    .help = "The default is bash. Packages install all three where the shells find them. The "
-            "scripts call words, which prints what the last WORD of a command line may become, or "
-            "exits with 4 if that is a file's name or another value.",
+    .help = "The default shell is bash. Packages install all three scripts where the shells find "
+            "them.\n\n"
+            "`words` is used by the scripts. It prints the possible completions of the last WORD "
+            "of a command line. It exits with status 4 if that word is a file name or another "
+            "value that it cannot complete.",
     .example = "fedcat completion fish > ~/.config/fish/completions/fedcat.fish",
     .options = options,
     .check = check,

@@ -10,7 +10,9 @@ static void roff(const char *text)
     for (bool start = true; *text; text++) {
         if (start && (*text == '.' || *text == '\''))
             fputs("\\&", stdout);
-        if (*text == '\\')
+        if (start && *text == '\n')
+            fputs(".PP\n", stdout); /* an empty line separates paragraphs */
+        else if (*text == '\\')
             fputs("\\e", stdout);
         else if (*text == '-')
             fputs("\\-", stdout);
@@ -31,7 +33,11 @@ static void print_options(const struct fc_option *option)
         fputs("\\fB\\-\\-", stdout);
         roff(option->name);
         fputs("\\fR", stdout);
-        if (option->arg) {
+        if (option->flags & OPTION_ARG_OPTIONAL) {
+            fputs("[=\\fI", stdout);
+            roff(option->arg);
+            fputs("\\fR]", stdout);
+        } else if (option->arg) {
             fputs(" \\fI", stdout);
             roff(option->arg);
             fputs("\\fR", stdout);

@@ -5,7 +5,7 @@
 #define FIND     "Find"
 #define GOVERN   "Govern"
 #define RECOVER  "Recover"
-#define PLUMBING "Plumbing for scripts; review does each of these jobs"
+#define PLUMBING "Low-level commands for scripts; review covers these jobs"
 
 /* The command, its task, and whether fedcat --help shows it. */
 #define FC_COMMANDS(ROW)                                                                           \

@@ -37,8 +37,9 @@ struct fc_admission {
      FC_NUMBER(terms.ops, FC_OPS_MAX)}, \
     {"quota-nodes", 0, "N", "Maximum number of nodes (default: as for --quota-entries)", \
      FC_NUMBER(terms.nodes, UINT32_MAX)}, \
-    {"restart-after", 0, "VERSION", "Restart the feed after this version, such as 1.57, which " \
-     "fedcat status on its own node shows as held back because its clock was ahead", \
+    {"restart-after", 0, "VERSION", \
+     "Restart a feed that is held back because its clock was ahead. Give the version, such as " \
+     "1.57, that fedcat status shows on the feed's own node", \
      FC_OPTION_CALL, FC_PLACE(fc_version, terms.restart_after), .call = fc_admission_read_version}
 
 /* Parses the argument of --restart-after. */

@@ -54,17 +54,10 @@ def paragraph(text):
     return "\n".join(lines).replace("\0", " ")
 
 
-def option_table(roff, usage=""):
-    """The manual page does not say which values are optional, so that is taken from `usage`."""
+def option_table(roff):
     rows = []
     for term, meaning in re.findall(r"^\.TP\n(.*)\n(.*)", roff, re.MULTILINE):
-        letter, name, value = re.fullmatch(r"(?:(-.), )?(--\S+) ?(.*)", plain(term)).groups()
-        if f"{name}[=" in usage:
-            form = f"`{name}[={value}]`"
-        else:
-            form = f"`{name} {value}`" if value else f"`{name}`"
-        if letter:
-            form = f"`{letter}`, {form}"
+        form = ", ".join(f"`{spelling}`" for spelling in plain(term).split(", ", maxsplit=1))
         cells = [cell.replace("|", "\\|") for cell in (form, markdown(plain(meaning)))]
         rows.append(f"| {' | '.join(cells)} |")
     return "\n".join(["| option | meaning |", "|---|---|", *rows]) if rows else ""
@@ -79,7 +72,7 @@ def command_blocks(roff):
     name, _, arguments = plain(synopsis).strip('"').removeprefix("fedcat ").partition(" ")
     # One line for each subcommand. Alternatives within brackets stay together.
     forms = [arguments] if arguments.startswith("[") else arguments.split(" | ")
-    description = re.split(r"^\.[TP]P$", rest, maxsplit=1, flags=re.MULTILINE)[0]
+    description = re.split(r"^\.TP$|^\.PP\nExample:$", rest, maxsplit=1, flags=re.MULTILINE)[0]
     summary, _, details = plain(description).partition("\n")
     example = re.search(r"^\.nf\n(.*?)\n\.fi$", rest, re.MULTILINE | re.DOTALL)[1]
 
@@ -87,8 +80,8 @@ def command_blocks(roff):
     yield paragraph(summary)
     if arguments:
         yield code_block(f"fedcat {name} {form}" for form in forms)
-    yield paragraph(details)
-    yield option_table(rest, fedcat(name, "--usage"))
+    yield from map(paragraph, details.split("\n.PP\n"))
+    yield option_table(rest)
     yield "Example:"
     yield code_block(plain(example).splitlines())
 

@@ -311,12 +311,15 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_check_proof = {
     .name = "check-proof",
     .args = "FILE",
-    .summary = "Check a proof file from prove, offline (documents: validate)",
-    .help = "Needs no node: the file contains the governors' signatures, the participant's "
-            "signature and the path to the entry. That alone does not show that the entry was "
-            "published, or that the keys are still valid. For a tender or a dispute, add --witness "
-            "and --records. The exit status is 5 if the proof is invalid, or fails one of these. "
-            "A proof of absence, or of a withdrawn entry, is valid too: in a script, add --active.",
+    .summary = "Check a proof file offline (for documents, use validate)",
+    .help = "The command needs no node, because the file contains the governors' signatures, the "
+            "participant's signature, and the hashes that link that signature to the entry.\n\n"
+            "These alone do not show that the entry was published, or that the keys are still "
+            "valid. For a tender or a dispute, add --witness to check the publication, and "
+            "--records to check the keys. The exit status is 5 if the proof is invalid or fails "
+            "either check.\n\n"
+            "A proof is also valid if it shows that an entry is absent or withdrawn. A script that "
+            "expects an active entry should therefore add --active.",
     .example = "fedcat check-proof compute-1.proof --federation bootstrap.json",
     .options = options,
     .check = check,

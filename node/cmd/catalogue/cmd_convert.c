@@ -52,7 +52,8 @@ struct input {
 
 static const struct fc_option options[] = {
     {"from", 0, "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "Input format, or another that import reads (default: detected from the file's name or "
+     "Input format; the other formats of fedcat import also work (default: detected from the "
+     "file's name or "
      "content)",
      FC_TEXT(from)},
     {"to", 0, "turtle|ntriples|nquads|trig|jsonld|rdfxml|canonical",
@@ -474,11 +475,13 @@ const struct fc_command fc_command_convert = {
     .name = "convert",
     .args = "FILE|-",
     .summary = "Convert between Turtle, JSON-LD, RDF/XML and other formats",
-    .help = "Reads the same formats as import, just as leniently, and needs no node. ISO 19139, "
-            "data.json and other catalogue formats that are not RDF become DCAT. Input that "
-            "cannot be parsed is skipped and reported, and the exit status is then 3; --strict "
-            "rejects such a file. \"canonical\" is RDFC-1.0: the same statements always produce "
-            "the same text. Files may be of any size.",
+    .help = "Reads the same formats as fedcat import, tolerates the same mistakes, and needs no "
+            "node. Catalogue formats that are not RDF, such as ISO 19139 and data.json, become "
+            "DCAT. Files may be of any size.\n\n"
+            "Input that cannot be parsed is skipped and reported, and the exit status is then 3. "
+            "With --strict, such a file is rejected.\n\n"
+            "The output format \"canonical\" is RDFC-1.0, in which the same statements always "
+            "produce the same text.",
     .example = "fedcat convert catalog.rdf --to jsonld",
     .options = options,
     .check = check,

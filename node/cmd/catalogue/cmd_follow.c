@@ -28,7 +28,8 @@ static const struct fc_option options[] = {
     {"type", 't', "TYPE", "Read only events of this type", FC_TEXT(type)},
     {"pointers", 'p', NULL, "Fetch the credentials that v1 events point to", FC_FLAG(pointers)},
     {"any-address", 'a', NULL,
-     "Allow pointers and redirects to this machine and private networks, and a proxy for them",
+     "Allow pointers and redirects to lead to this machine or to private networks, and allow "
+     "a proxy for them",
      FC_FLAG(any_address)},
     {"patience", 'w', "TIME",
      "How long to retry a temporarily unavailable credential before skipping it (default: 1d)",
@@ -317,13 +318,16 @@ const struct fc_command fc_command_follow = {
     .name = "follow",
     .args = "URL",
     .summary = "Publish the events of a Credentials Events Service",
-    .help = "Reads the events of a Credentials Events Service (v1 or v2) page by page, in order, "
-            "and publishes their documents as entries of a feed. The position is saved in follow/ "
-            "in the node's directory, and the next run resumes from it. If the URL's path does not "
-            "name the events, /v2/credentials-events is appended. Documents that are already in "
-            "the feed change nothing. With --pointers, a credential is published only if it "
-            "matches the hash in its event; if it is temporarily unavailable, the whole page is "
-            "retried until --patience runs out.",
+    .help = "Reads the events of a Gaia-X Credentials Events Service (v1 or v2) in order, page by "
+            "page, and publishes their documents as entries of a feed. Documents that are already "
+            "in the feed change nothing. If the URL's path does not name the events, "
+            "/v2/credentials-events is appended.\n\n"
+            "The position is saved in follow/ in the node's directory, and the next run resumes "
+            "from there.\n\n"
+            "A v1 event points to a credential instead of containing it. With --pointers, the "
+            "credential is downloaded, and is published only if it matches the hash in the event. "
+            "If the credential is temporarily unavailable, the whole page is retried for as long "
+            "as --patience allows.",
     .example = "fedcat follow https://ces.example/v2/credentials-events --once",
     .options = options,
     .check = check,

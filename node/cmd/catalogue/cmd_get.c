@@ -278,13 +278,13 @@ const struct fc_command fc_command_get = {
     .name = "get",
     .args = "KEY",
     .summary = "Print an entry's document, byte for byte",
-    .help = "--json prints the entry's metadata, when its feed was last signed, the description "
-            "with all files and licences, whether its signature is valid, and the document itself. "
-            "Signatures "
-            "(VC-JWT, Data "
-            "Integrity, JsonWebSignature2020) are verified against did:key, did:jwk and DID "
-            "documents in the catalogue; nothing is fetched from the network. On a terminal, "
-            "control characters are shown as question marks.",
+    .help = "With --json, the output also has the entry's metadata, the time when its feed was "
+            "last signed, its description with all files and licences, and whether its signature "
+            "is valid.\n\n"
+            "Signatures (VC-JWT, Data Integrity, JsonWebSignature2020) are verified against "
+            "did:key, did:jwk and the DID documents in the catalogue. Nothing is fetched from the "
+            "network.\n\n"
+            "At a terminal, control characters are shown as question marks.",
     .example = "fedcat get https://offers.cloud.example/compute-1",
     .options = options,
     .input = &(struct input){0},

@@ -134,9 +134,11 @@ static enum fc_exit history(struct fc_cli *cli, struct fc_client *client, void *
 const struct fc_command fc_command_history = {
     .name = "history",
     .args = "PARTICIPANT",
-    .summary = "List the changes to a participant's entries (records: log)",
-    .help = "A node keeps the last 64 heads of each feed. A head received by catch-up has no list "
-            "of operations. --json prints one object per line.",
+    .summary = "List changes to a feed's entries (for records, use log)",
+    .help = "Lists the latest versions of the participant's feed, with what each version changed. "
+            "A node keeps the last 64 versions of each feed. If the node received a version while "
+            "catching up, it does not know that version's individual changes.\n\n"
+            "With --json, the command prints one object per line.",
     .example = "fedcat history \"Nordlicht Cloud\" --count 5",
     .options = options,
     .check = check,

@@ -62,8 +62,8 @@ struct work {
 
 static const struct fc_option options[] = {
     {"format", 'f', "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "Input format, also iso19139, datacite, oai_dc, ogc-records, ckan, datajson, croissant, html "
-     "or sheet (default: detected from the file's name or content)",
+     "Input format; other choices are iso19139, datacite, oai_dc, ogc-records, ckan, datajson, "
+     "croissant, html or sheet (default: detected from the file's name or content)",
      FC_TEXT(format)},
     {"base", 0, "IRI", "Base for relative IRIs in the input, and for the IDs in a spreadsheet or price list",
      FC_TEXT(base)},
@@ -72,8 +72,9 @@ static const struct fc_option options[] = {
      FC_TEXT(prefix)},
     {"keep", 0, NULL, "Keep entries that are no longer in the catalogue", FC_FLAG(keep)},
     {"max-delete", 0, "N|N%",
-     "Delete up to this many entries, also of other catalogues unless --prefix excludes them, and "
-     "abort if there are more (default: 10% or 10 of this catalogue's entries, but never all)",
+     "Allow this many deletions, and abort if there are more. They may include entries of "
+     "other catalogues, unless --prefix excludes those (default: 10% or 10 of this catalogue's "
+     "entries, but never all)",
      FC_TEXT(limit)},
     {"strict", 0, NULL,
      "Reject the catalogue if any value would have to be repaired or omitted, or any entry does "
@@ -506,23 +507,26 @@ const struct fc_command fc_command_import = {
     .name = "import",
     .args = "FILE|-...",
     .summary = "Publish a spreadsheet, a price list or a DCAT catalogue",
-    .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as written by CKAN and "
-            "piveau. Converts ISO 19139 and 19115-3 (also in saved CSW responses), OGC API - "
-            "Records, CKAN's JSON, data.json, DataCite, and schema.org datasets (also Croissant "
-            "and in web pages) to DCAT. Files may be in gzip, zip or tar archives. Each dataset, "
-            "data service, series or other resource in the catalogue becomes "
-            "one entry, with its distributions and everything else that describes it; its IRI is "
-            "the key. Importing the same catalogue again changes nothing. Previously imported "
-            "entries that are no longer in the catalogue are deleted (for spreadsheets and "
-            "converted formats, only "
-            "with --max-delete). Those of other catalogues or sources are listed and kept, "
-            "unless --prefix or --max-delete covers them; entries published in other "
-            "ways are left alone. Several files are treated as pages of one catalogue; if pages "
-            "are missing, nothing is deleted. A spreadsheet (CSV, XLSX or ODS) has a row for each "
-            "offer or file; --template writes an empty one, and --dry-run lists what it would "
-            "change. A price list is a saved answer of a provider's API (see fedcat source maps), "
-            "an OfferCatalog of schema.org, or a list of TM Forum's product offerings. "
-            "With --for, only the entries of that group are compared and deleted.",
+    .help = "A spreadsheet (CSV, XLSX or ODS) has a row for each offer or file. --template writes "
+            "an empty spreadsheet, and --dry-run lists what an import would change.\n\n"
+            "A price list is a saved response of a provider's API (see fedcat source maps), an "
+            "OfferCatalog of schema.org, or a list of TM Forum's product offerings.\n\n"
+            "A DCAT catalogue can be in Turtle, TriG, N-Triples, N-Quads, RDF/XML or JSON-LD, as "
+            "written by CKAN and piveau. These other formats are converted to DCAT: ISO 19139 and "
+            "19115-3 (also in saved CSW responses), OGC API - Records, CKAN's JSON, data.json, "
+            "DataCite, and schema.org datasets (also as Croissant and in web pages). Each dataset, "
+            "data service, series or other resource becomes one entry, whose key is the resource's "
+            "IRI. The entry includes the resource's distributions and everything else that "
+            "describes it.\n\n"
+            "Files may be in gzip, zip or tar archives. Several files are treated as pages of one "
+            "catalogue. Importing the same catalogue again changes nothing.\n\n"
+            "Entries from an earlier import that are no longer in the catalogue are deleted. For "
+            "spreadsheets and converted formats, that happens only if you give --max-delete. If "
+            "pages of the catalogue are missing, nothing is deleted. With --for, only the entries "
+            "of that group are compared and deleted.\n\n"
+            "Entries that came from other catalogues or sources are listed and kept, unless "
+            "--prefix or --max-delete covers them. Entries that were published in other ways are "
+            "left alone.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
     .options = options,
     .check = check,

@@ -263,11 +263,12 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *pars
 const struct fc_command fc_command_labels = {
     .name = "labels",
     .summary = "Show which labels and certificates count for your offers",
-    .help = "Lists the offers that a signed label or a register's row names, each with scheme, "
-            "issuer, state and end. For those that do not count, it gives the cause and the "
-            "remedy. Restricted offers are included if this node has the participant's reading "
-            "key. A label is bound to the text of the offer and of the entries that it links, so "
-            "an edit ends it.",
+    .help = "Lists your offers that are named by a signed label or by a row of an issuer's "
+            "register. Each is shown with the scheme, the issuer, the state and the end date. If a "
+            "label or row does not count, the list gives the cause and the remedy. Restricted "
+            "offers are included if this node has the participant's reading key.\n\n"
+            "A label is bound to the text of the offer and of the entries that the offer links to. "
+            "If you edit any of them, the label stops counting.",
     .example = "fedcat labels --problems",
     .options = options,
     .input = &(struct input){.participant = NULL},

@@ -191,9 +191,10 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
 const struct fc_command fc_command_list = {
     .name = "list",
     .summary = "List entries by feed, with the age of each feed",
-    .help = "The parts of a large dataset and of the rules are left out. A part that belongs to "
-            "neither is listed at the end of its feed, marked as stray. --json prints one object "
-            "per line.",
+    .help = "A large dataset or a set of rules is stored in several entries, called parts. The "
+            "list leaves these parts out. A part that belongs to no dataset and to no set of rules "
+            "is listed at the end of its feed, and marked as stray.\n\n"
+            "With --json, the command prints one object per line.",
     .example = "fedcat list --participant \"Nordlicht Cloud\" --status active",
     .options = options,
     .check = check,

@@ -94,11 +94,15 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *inp
 const struct fc_command fc_command_participants = {
     .name = "participants",
     .summary = "List the participants and the state of their feeds",
-    .help = "States: ok; contested (its owner signed two different heads with the same version); "
-            "frozen; revoked; expired; silent (no heartbeat for three intervals); " FC_IMPOSED_TEXT
-            " (now or earlier, so its entries may not be its own). Stray entries have the key of "
-            "a part but belong to no dataset or rule; fedcat list shows them. --json prints one "
-            "object per line.",
+    .help = "A feed's state is ok, frozen, revoked, expired, silent or contested. Silent means "
+            "that the feed has missed three heartbeats. Contested means that its owner has signed "
+            "two different heads with the same version. The note \"" FC_IMPOSED_TEXT "\" "
+            "means that the governors have replaced the participant's keys, now or earlier, so "
+            "its entries may not be its own.\n\n"
+            "The list also counts stray entries. A large dataset or a set of rules is stored in "
+            "parts, and a stray entry is a part that belongs to no dataset and to no set of rules. "
+            "fedcat list shows such entries.\n\n"
+            "With --json, the command prints one object per line.",
     .example = "fedcat participants --json",
     .work = list,
     .run = fc_client_run_command,

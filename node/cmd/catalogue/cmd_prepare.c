@@ -185,7 +185,9 @@ const struct fc_command fc_command_prepare = {
     .name = "prepare",
     .args = "[FILE|DIR|-...]",
     .summary = "Prepare a delta for a provider who signs elsewhere",
-    .help = "The file contains the head to sign, its operations and the documents.",
+    .help = "A delta is a set of changes to a feed. This command writes an unsigned delta, which "
+            "the provider signs on another machine with fedcat sign. The file contains the feed's "
+            "next head, the operations and the documents.",
     .example = "fedcat prepare --participant \"Nordlicht Cloud\" --out offers.prepared offers/",
     .options = prepare_options,
     .check = check_prepare,
@@ -332,10 +334,12 @@ const struct fc_command fc_command_sign = {
     .name = "sign",
     .args = "FILE",
     .summary = "Sign a prepared delta with a local feed key",
-    .help = "Needs no node or network. The key's counter is advanced before the signature is "
-            "written, so the key never signs two deltas with the same version; signing the same "
-            "file again produces the same bytes. The counter keeps the documents of the last "
-            "signed file only. Use fedcat show to see what would be signed.",
+    .help = "Signs a delta that was written by fedcat prepare. The command needs no node or "
+            "network. To see what would be signed, use fedcat show.\n\n"
+            "The key's counter file records the new version before the signature is written, so "
+            "the key never signs two different deltas with the same version. Signing the same file "
+            "again produces the same bytes. The counter file also keeps a copy of the documents, "
+            "but only those of the last signed file.",
     .example = "fedcat sign offers.prepared --key feed.key --out offers.delta",
     .options = sign_options,
     .check = check_sign,

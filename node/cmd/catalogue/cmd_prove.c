@@ -271,10 +271,12 @@ const struct fc_command fc_command_prove = {
     .name = "prove",
     .args = "KEY",
     .summary = "Write a proof that an entry is, or is not, in the catalogue",
-    .help = "The proof contains the whole chain from the federation's first charter to the "
-            "document. fedcat check-proof verifies it without a node or a network. Only "
-            "receipts from other members (--ask) show that the entry was really published. The "
-            "exit status is 3 if only some of the nodes gave one; if none did, nothing is written.",
+    .help = "The proof contains the whole chain of signatures from the federation's first charter "
+            "to the document. fedcat check-proof verifies it without a node or a network.\n\n"
+            "The chain shows that the participant signed the entry, but not that other members "
+            "ever received it. To show that too, add receipts from other members' nodes with "
+            "--ask. If only some of those nodes give a receipt, the exit status is 3. If none "
+            "does, no proof is written.",
     .example = "fedcat prove https://offers.cloud.example/compute-1 -o compute-1.proof",
     .options = prove_options,
     .check = check,

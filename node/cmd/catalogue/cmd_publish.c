@@ -275,16 +275,19 @@ const struct fc_command fc_command_publish = {
     .name = "publish",
     .args = "FILE|DIR|-...",
     .summary = "Publish JSON documents and credentials",
-    .help = "Accepts JSON, JSON-LD, VC-JWT and presentations, singly, in an array or as NDJSON "
-            "(.ndjson, .jsonl or --ndjson), and stores them unchanged. A document's key is its "
-            "credential's id, or else its subject's. Publishing the same bytes again changes "
-            "nothing. An existing entry keeps its status even if its document changes: a revoked "
-            "entry stays revoked until fedcat set-status active KEY. Documents that fail are "
-            "listed at the end; the others are published. With --for, only the members of a group "
-            "can read them, but everyone sees that they exist, their rough size and when they "
-            "change. A former member keeps what it could read, and a stolen reading key opens "
-            "everything that was ever encrypted to it. From a file of fedcat export --restricted, "
-            "--for publishes the offers of that group.",
+    .help = "Accepts JSON, JSON-LD, VC-JWT and verifiable presentations, and stores them "
+            "unchanged. A file can hold one document, an array of documents, or one document per "
+            "line (.ndjson, .jsonl or --ndjson). Documents that cannot be published are listed at "
+            "the end, and the others are published.\n\n"
+            "An entry's key is the id of the credential or, if the credential has none, the id of "
+            "its subject. Publishing the same bytes again changes nothing. An existing entry keeps "
+            "its status even if its document changes, so a revoked entry stays revoked until you "
+            "run fedcat set-status active KEY.\n\n"
+            "With --for, only the members of a group can read the offers. Everyone can still see "
+            "that the offers exist, their rough size, and when they change. A former member keeps "
+            "what it could read, and a stolen reading key opens everything that was ever encrypted "
+            "to it. If the file was written by fedcat export --restricted, --for publishes only "
+            "the offers of the named group.",
     .example = "fedcat publish offers/ extra.ndjson",
     .options = options,
     .check = check,

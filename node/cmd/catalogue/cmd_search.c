@@ -1037,28 +1037,25 @@ const struct fc_command fc_command_search = {
     .name = "search",
     .args = "[WORD|FIELD:VALUE|-WORD]...",
     .summary = "Search the entries by their content",
-    .help = "A sentence such as '8 cores and 32 GB in Germany under 100 euros', in any of the EU's "
-            "languages, is read as filters. fedcat help filters lists them. "
-            "Words match in all languages and inflections, with or without accents; entries that "
-            "match only some of the words fill the rest of the page. A dataset that several "
-            "participants offer is shown once, with all of them; --json lists each separately. "
-            "Syntax: a AND b requires both, a OR b either, NOT a or -a excludes a word, \"in "
-            "quotes\" is an exact phrase, stor* a prefix, and wrod~ tolerates typos. Fields are "
-            "name, keyword, description, " FC_FACET_NAMES FC_FILTER_TABLE(
-                FC_FACET_NAME_COMMA) "valid-from, valid-until and key, as in license:open "
-                                     "format:csv,json modified:>=2024 "
-                                     "place:Spain monthly:<50EUR hosting-only:EU "
-                                     "certified:iso-27001 attested:gaia-x-l2. country is the provider's; place "
-                                     "is what the data covers. "
-                                     "Put -- before the query if it begins with a minus. Results "
-                                     "are sorted by relevance "
-                                     "unless you add sort:modified, -modified, newest, oldest, "
-                                     "name, -name, monthly, -monthly, price, -price or a quantity "
-                                     "such as ram or -vcpu. currency:EUR converts monthly costs "
-                                     "at the node's exchange rates. --follow "
-                                     "skips existing entries and prints those that arrive from now "
-                                     "on, even across a "
-                                     "restart of the node; with --json, one object per line.",
+    .help = "You can search with a sentence in any of the EU's languages, such as '8 cores and 32 "
+            "GB in Germany under 100 euros'. The sentence is read as filters.\n\n"
+            "You can also write filters yourself, such as monthly:<50EUR hosting-only:EU "
+            "certified:iso-27001 or license:open format:csv,json modified:>=2024. fedcat help "
+            "filters lists them all. Note that country: is the provider's country, while place: is "
+            "the area that the data covers.\n\n"
+            "Words match in all languages and inflections, with or without accents. If few entries "
+            "have all the words, entries with some of them fill the rest of the page. Write a AND "
+            "b to require both words, a OR b for either, and NOT a or -a to exclude a word. Write "
+            "\"in quotes\" for an exact phrase, stor* for a prefix, and wrod~ to tolerate typos. "
+            "If the query begins with a minus, put -- before it.\n\n"
+            "Results are sorted by relevance. For another order, add sort:monthly, sort:price, "
+            "sort:name, sort:modified, or a quantity such as sort:ram. A minus reverses these "
+            "orders, as in sort:-monthly. sort:newest and sort:oldest go by arrival at this node. "
+            "Add currency:EUR to convert monthly costs at the node's exchange rates.\n\n"
+            "A dataset that several participants offer is shown once, with all of those "
+            "participants. With --json, each participant's entry is listed separately.\n\n"
+            "--follow skips the existing entries, and prints those that arrive from now on. It "
+            "goes on after a restart of the node. With --json, it prints one object per line.",
     .example = "fedcat search 'health provider:ovh country:FR \"object storage\" -beta'",
     .options = options,
     .check = check,

@@ -61,33 +61,36 @@ static const struct fc_option options[] = {
      FC_FLAG(any_address)},
     FC_TOKEN_OPTIONS,
     FC_LIST_OPTIONS,
-    {"base", 0, "IRI", "add: prefix of a price list's keys (default: made from its mapping's name)",
+    {"base", 0, "IRI",
+     "With add: prefix of a price list's keys (default: made from its mapping's name)",
      FC_TEXT(base)},
     {"for", 0, "GROUP",
-     "add: publish to this group what is visible only with the token or password (default: "
-     "members); without either, everything",
+     "With add: the group for entries that are visible only with the token or password "
+     "(default: members). If the source has no token or password, all entries go to this group",
      FC_TEXT_ONCE(group)},
     {"public", 0, NULL,
-     "add: publish all entries to everyone, even those visible only with the token or password",
+     "With add: publish all entries to everyone, even those visible only with the token or "
+     "password",
      FC_FLAG(public)},
     {"no-public", 0, NULL,
-     "add: publish only what is visible without the token or password, and nothing to a group",
+     "With add: publish only what is visible without the token or password, and nothing to a group",
      FC_FLAG(not_public)},
     {"max-delete", 0, "N|N%",
-     "run: allow deleting this many entries that the source no longer has (default: 10% or 10 "
+     "With run: allow deleting this many entries that the source no longer has (default: 10% or 10 "
      "entries, but never all)",
      FC_TEXT(max_delete)},
-    {"anew", 0, NULL, "run: fetch everything, even if it has not changed", FC_FLAG(anew)},
+    {"anew", 0, NULL, "With run: fetch everything, even if it has not changed", FC_FLAG(anew)},
     {"take-over", 0, NULL,
-     "run: replace entries that were published by hand under the source's keys",
+     "With run: replace entries that were published by hand under the source's keys",
      FC_FLAG(take_over)},
-    {"force", 0, NULL, "run: accept suspicious prices, and a price list's newly empty columns",
+    {"force", 0, NULL, "With run: accept suspicious prices, and a price list's newly empty columns",
      FC_FLAG(force)},
-    {"scheduled", 0, NULL, "run: do not repeat the warnings of an unchanged source",
+    {"scheduled", 0, NULL, "With run: do not repeat the warnings of an unchanged source",
      FC_FLAG(scheduled)},
-    {"unattended", 0, NULL, "run: like --scheduled, and sign only while the node signs by itself",
+    {"unattended", 0, NULL,
+     "With run: like --scheduled, but sign nothing while the node's automatic signing is paused",
      FC_FLAG(unattended)},
-    {"dry-run", 0, NULL, "run: only show what would be done", FC_FLAG(dry_run)},
+    {"dry-run", 0, NULL, "With run: only show what would be done", FC_FLAG(dry_run)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(target, NULL),
     {0}};
@@ -832,25 +835,25 @@ const struct fc_command fc_command_source = {
     .args = "add URL | list | check URL | run [SOURCE] | report SOURCE | pause SOURCE | resume "
             "SOURCE | remove SOURCE | maps [NAME]",
     .summary = "Keep importing a catalogue or a price list on a schedule",
-    .help =
-        "A source is the URL of a DCAT catalogue, of a portal's front page (CKAN, udata, piveau, "
-        "ArcGIS Hub), of CKAN's API, of a geodata catalogue (CSW with ISO 19139 or 19115-3, OGC "
-        "API - Records), of a repository (OAI-PMH with Dublin Core or DataCite), of a Dataspace "
-        "Protocol connector, of an event stream (LDES), of a Credentials Events Service (Gaia-X), "
-        "of a provider's price API (`maps` lists the known ones), of an OfferCatalog or TM Forum's "
-        "product offerings, or of any file that import reads, such as data.json, a page with "
-        "schema.org datasets or "
-        "an archive (gzip, zip, tar). A running node harvests it "
-        "periodically: it signs new and changed entries, and leaves entries from other sources or "
-        "commands alone. "
-        "An entry is deleted once the source reports it as gone, or two complete harvests lack it. "
-        "Nothing is deleted if the catalogue "
-        "is unreachable, empty or incomplete. For a source with a token or "
-        "password, only what is also visible without it is public, and the rest goes to a group, "
-        "unless you use --public. "
-        "`add SOURCE` with --every, --for, --public, --no-public, a --token option or those for "
-        "price lists changes an existing source. "
-        "`check` reports what a URL offers and any problems with it, and needs no node.",
+    .help = "A source is a URL that a running node harvests periodically. The URL can be that of a "
+            "DCAT catalogue, a portal's front page (CKAN, udata, piveau, ArcGIS Hub), CKAN's API, "
+            "a geodata catalogue (CSW with ISO 19139 or 19115-3, OGC API - Records), a repository "
+            "(OAI-PMH with Dublin Core or DataCite), a Dataspace Protocol connector, an event "
+            "stream (LDES), or a Credentials Events Service (Gaia-X).\n\n"
+            "A source can also be a price list: a provider's price API (`maps` lists the known "
+            "ones), an OfferCatalog, or TM Forum's product offerings. Any other file that fedcat "
+            "import reads works too, such as data.json, a page with schema.org datasets, or an "
+            "archive (gzip, zip, tar).\n\n"
+            "A harvest publishes new and changed entries, and leaves entries from other sources or "
+            "commands alone. An entry is deleted when the source reports it as gone, or when it is "
+            "missing from two complete harvests. Nothing is deleted if the catalogue is "
+            "unreachable, empty or incomplete.\n\n"
+            "If a source needs a token or password, entries that are visible only with that secret "
+            "are published to a group, and the others are public. Use --public to publish all of "
+            "them to everyone.\n\n"
+            "`check` reports what a URL offers and any problems with it, and needs no node. To "
+            "change an existing source, run `add SOURCE` with --every, --for, --public, "
+            "--no-public, one of the token options, or one of the options for price lists.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
     .options = options,
     .check = check,

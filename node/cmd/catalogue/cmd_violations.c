@@ -118,10 +118,11 @@ const struct fc_command fc_command_violations = {
     .name = "violations",
     .args = "[PARTICIPANT]",
     .summary = "Show which of the federation's rules entries break",
-    .help =
-        "Reports on a participant (id, id prefix or name; default: this node's operator) or on "
-        "a source. The most frequent violations come first, then warnings, each with the number "
-        "of entries, examples and a remedy. fedcat get KEY --about shows those of one entry.",
+    .help = "Reports on the entries of a participant or of a source. PARTICIPANT is an id, an id "
+            "prefix or a name, and the default is this node's operator.\n\n"
+            "The most frequent violations come first, followed by the warnings. Each is shown with "
+            "the number of entries that have it, examples and a remedy. To see the violations of "
+            "one entry, run fedcat get KEY --about.",
     .example = "fedcat violations --source data.example",
     .options = options,
     .check = check,

@@ -17,13 +17,13 @@ struct fc_token_options {
 /* clang-format off */
 #define FC_TOKEN_OPTIONS                                                                           \
     {"token-file", 't', "FILE",                                                                    \
-     "add, check: authenticate with the token, or the full Authorization header value, in this "   \
-     "file", FC_TEXT(token.file)},                                                                 \
+     "With add or check: authenticate with the token, or the full Authorization header value, "    \
+     "in this file", FC_TEXT(token.file)},                                                         \
     {"token-command", 0, "COMMAND",                                                                \
-     "add, check: run this command, without a shell, for each request; it prints a token",         \
+     "With add or check: run this command, without a shell, for each request; it prints a token",  \
      FC_TEXT(token.command)},                                                                      \
     {"token-url", 0, "URL",                                                                        \
-     "add, check: get a token for each request from this OAuth 2 or DCP token endpoint",           \
+     "With add or check: get a token for each request from this OAuth 2 or DCP token endpoint",    \
      FC_TEXT(token.url)},                                                                          \
     {"client-id", 0, "ID", "With --token-url: your client id", FC_TEXT(token.client_id)},          \
     {"client-secret-file", 0, "FILE", "With --token-url: the file that holds your client secret",  \

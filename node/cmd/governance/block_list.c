@@ -100,8 +100,8 @@ static enum fc_exit list_blocks(struct fc_cli *cli, struct fc_client *client, vo
 const struct fc_command fc_command_blocks = {
     .name = "blocks",
     .summary = "List the keys that the governors have blocked",
-    .help = "Every version of a blocked key is withheld. fedcat takedown blocks a key, and fedcat "
-            "takedown --lift ends the block.",
+    .help = "While an entry's key is blocked, nodes withhold every version of that entry. fedcat "
+            "takedown blocks a key, and fedcat takedown --lift ends the block.",
     .example = "fedcat blocks --json",
     .work = list_blocks,
     .run = fc_client_run_command,

@@ -193,7 +193,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_apply = {
     .name = "apply",
     .args = NULL,
-    .summary = "Write an application for admission as a file (or: join)",
+    .summary = "Write an application as a file (usually done by join)",
     .help = "The file names the participant, its feed and recovery keys and its first node, and is "
             "signed by both keys. Nothing in it is secret.",
     .example = "fedcat apply --name \"Nimbus Cloud SAS\" --country FR --url "

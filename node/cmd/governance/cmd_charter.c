@@ -22,27 +22,28 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"name", 'n', "NAME", "rotate: a new name for the federation", FC_TEXT(name)},
-    {"add", 0, "NAME,COUNTRY,KEY", "rotate: add a governor (may be repeated)",
+    {"name", 'n', "NAME", "With rotate: a new name for the federation", FC_TEXT(name)},
+    {"add", 0, "NAME,COUNTRY,KEY", "With rotate: add a governor (may be repeated)",
      FC_TEXTS(add, add_count)},
-    {"drop", 0, "NAME|KEY", "rotate: remove a governor (may be repeated)",
+    {"drop", 0, "NAME|KEY", "With rotate: remove a governor (may be repeated)",
      FC_TEXTS(drop, drop_count)},
     {"omit", 0, "HASH",
-     "rotate: do not carry this decision over, which undoes it; needs --allow-lapse (may be "
+     "With rotate: do not carry this decision over, which undoes it; needs --allow-lapse (may be "
      "repeated)",
      FC_TEXTS(omit, omit_count)},
-    {"quorum", 0, "N", "rotate: signatures required to replace the new charter",
+    {"quorum", 0, "N", "With rotate: signatures required to replace the new charter",
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
-    {"admit", 0, "N", "rotate: signatures required to admit, revoke and take down",
+    {"admit", 0, "N", "With rotate: signatures required to admit, revoke and take down",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},
     {"abandon", 0, "HASH",
-     "Sign although the key signed this other draft, of which no copy is left",
+     "Sign although this key has signed the draft HASH, because no copy of that draft is left",
      FC_TEXT(common.abandon)},
     {"allow-lapse", 0, NULL,
      "Sign a draft although it undoes decisions, which must then be signed again",
      FC_FLAG(common.allow_lapse)},
     {"allow-rival", 0, NULL,
-     "Sign although another next charter may be complete; two of them halt governance",
+     "Sign although a competing draft may have enough signatures. Two complete drafts halt "
+     "governance",
      FC_FLAG(common.allow_rival)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(verb, NULL),
@@ -435,11 +436,15 @@ const struct fc_command fc_command_charter = {
     .name = "charter",
     .args = "sign FILE | show [FILE] | rotate | refresh [FILE] | pin HASH",
     .summary = "Show the charter, or propose to change the governors",
-    .help = "rotate writes the next charter and the list of records that it carries over; it needs "
-            "a quorum of both the old and the new governors. refresh rewrites a draft so that it "
-            "also carries over the decisions made since. pin settles a charter and those "
-            "before it on this node, which then ignores their rivals. A node does that by itself "
-            "after 14 days without a rival (governance.settle_after).",
+    .help = "The charter names the federation's governors, and says how many of them must sign a "
+            "decision.\n\n"
+            "`rotate` writes a draft of the next charter, with the list of earlier decisions that "
+            "stay in force. A quorum of the old governors and a quorum of the new governors must "
+            "sign it. `refresh` rewrites a draft so that it also keeps the decisions that were "
+            "made after it was drafted.\n\n"
+            "`pin` makes this node treat a charter, and the charters before it, as final. The node "
+            "then ignores any rival charter that competes with them. A node pins a charter by "
+            "itself when it has seen no rival for 14 days (governance.settle_after).",
     .example = "fedcat charter rotate --add Dora,ES,keys/dora.key --drop Bruno --key alice "
                "-o charter-2.fcr",
     .options = options,

@@ -74,9 +74,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_federation = {
     .name = "federation",
     .args = "new",
-    .summary = "Write a federation's first charter without a node (or: setup)",
-    .help = "Governors sign the file in turn with \"fedcat review\". The hash of the first "
-            "charter is the federation's id, which is all that anyone needs to verify the "
+    .summary = "Write a first charter without a node (usually done by setup)",
+    .help = "The governors sign the file one after the other, with fedcat review. The hash of this "
+            "first charter is the federation's id. Anyone who knows the id can verify the "
             "federation's data.",
     .example =
         "fedcat federation new --name \"Example Data Space\" --governor Alice,FR,keys/alice.key "

@@ -216,12 +216,12 @@ const struct fc_command fc_command_host = {
     .name = "host",
     .args = "TABLE",
     .summary = "Host many participants on this node, from a spreadsheet",
-    .help =
-        "TABLE is a CSV, XLSX or ODS file with the columns name, country and url (in any EU "
-        "language) "
-        "and one participant per row. Each participant gets a feed key, a recovery key and an "
-        "application; governors sign them all at once with fedcat review. If any row has an error, "
-        "it is reported and nothing is created. Running the command again adds the new rows.",
+    .help = "TABLE is a CSV, XLSX or ODS file with one participant per row, and the columns name, "
+            "country and url. The headings may be in any EU language.\n\n"
+            "Each participant gets a feed key, a recovery key and an application. Governors sign "
+            "all the applications at once with fedcat review.\n\n"
+            "If any row has an error, the error is reported and nothing is created. Running the "
+            "command again adds the new rows.",
     .example = "fedcat host participants.csv && fedcat review applications.fcr",
     .options = options,
     .run = run,

@@ -191,11 +191,13 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, void *inp
 const struct fc_command fc_command_log = {
     .name = "log",
     .args = NULL,
-    .summary = "List signed records, such as certificates (entries: history)",
+    .summary = "List signed governance records (for entries, use history)",
     .help = "Records are listed in the order in which this node received them. Each decision is "
-            "shown as what it is, with its subject, signers and reason, and is marked if it is "
-            "not in force. A date is when this node received the record (\"received\"), a time by "
-            "which it had done so (\"before\"), or the record's own (\"dated\").",
+            "shown with its kind, subject, signers and reason. A decision that is not in force is "
+            "marked.\n\n"
+            "Each date has a label. \"received\" is the time when this node received the record. "
+            "\"before\" means that the node received it at or before that time. \"dated\" is the "
+            "date in the record itself.",
     .example = "fedcat log --type certificate --full",
     .options = options,
     .check = check,

@@ -261,10 +261,11 @@ const struct fc_command fc_command_revoke = {
     .name = "revoke",
     .args = "PARTICIPANT",
     .summary = "Propose to freeze or remove a participant, or to end a freeze",
-    .help = "Freezing keeps the entries up to the last valid version and hides later ones; "
-            "removing drops them all. Admitting the participant again lifts the revocation. "
-            "--lift does that for a freeze without an application. If the feed key was stolen, "
-            "its owner must replace it first.",
+    .help = "Freezing a participant keeps its entries up to the last valid version, and hides "
+            "later versions. Removing a participant drops all its entries.\n\n"
+            "Admitting the participant again lifts the revocation. --lift ends a freeze in that "
+            "way, without a new application. If the feed key was stolen, its owner must replace "
+            "the key first.",
     .example = "fedcat revoke \"Nimbus Cloud SAS\" --freeze --reason \"key stolen\" "
                "--last-valid 1.42 --key alice -o revocation.fcr",
     .options = options,

@@ -469,22 +469,26 @@ const struct fc_command fc_command_rules = {
             "issuer list | mirror add|remove MEMBER | mirror list | identity set|remove MEMBER | "
             "identity list | set SECTION FILE | get SECTION",
     .summary = "Propose, try or print the federation's signed rules",
-    .help =
-        "add proposes SHACL shapes, vocabularies and JSON-LD contexts against which every node "
-        "validates every entry. A file replaces the one with its name; write URL=FILE for a "
-        "context or an imported file. add and remove publish the new rule set in the "
-        "operator's feed and write a rule for governors to sign. try takes the same files and "
-        "options, publishes nothing, and reports which entries would not conform. list and "
-        "export show the rule set in force. private on proposes that every node requires a "
-        "sign-in for reading, and lists the nodes that may not comply. restricted forbid "
-        "proposes that nodes refuse to publish restricted offers. issuer add proposes to trust an "
-        "issuer for the schemes given with --scheme: either a DID, which signs labels and needs "
-        "--name and --keys, or a participant, which keeps a register. issuer remove proposes to "
-        "end that trust, and issuer list shows who has it. mirror add proposes that a member keeps "
-        "a copy of the public register at --url. identity set proposes all of a member's company "
-        "numbers, domains and DIDs, by which registers and labels find it. set and get propose and "
-        "print any other "
-        "section of the rules; nodes pass it on even if they do not know its name.",
+    .help = "Rules apply to the whole federation, so the governors must sign every change. The "
+            "subcommands that change a rule write a proposal for them to sign.\n\n"
+            "`add` proposes SHACL shapes, vocabularies and JSON-LD contexts, against which every "
+            "node validates every entry. A new file replaces an existing file of the same name. "
+            "For a context or an imported file, write URL=FILE. `add` and `remove` also publish "
+            "the new rule set in the operator's feed. `try` takes the same files and options, but "
+            "only reports which entries would not conform. `list` and `export` show the rule set "
+            "that is in force.\n\n"
+            "`private on` proposes that every node requires a sign-in for reading, and lists the "
+            "nodes that might not comply. `restricted forbid` proposes that nodes refuse to "
+            "publish restricted offers.\n\n"
+            "`issuer add` proposes to trust an issuer for the schemes that you give with --scheme. "
+            "An issuer is either a DID that signs labels, for which you also give --name and "
+            "--keys, or a participant that keeps a register. `issuer remove` proposes to stop "
+            "trusting an issuer, and `issuer list` shows the trusted issuers.\n\n"
+            "`mirror add` proposes that a member keeps a copy of the public register at --url. "
+            "`identity set` proposes the complete list of a member's company numbers, domains and "
+            "DIDs. Registers and labels are matched to the member through these.\n\n"
+            "`set` proposes any other section of the rules, and `get` prints one. Nodes pass on a "
+            "section even if they do not know its name.",
     .example = "fedcat rules add shapes.ttl --kind dataset --key alice.key",
     .options = options,
     .check = check,

@@ -177,11 +177,12 @@ const struct fc_command fc_command_takedown = {
     .name = "takedown",
     .args = "PARTICIPANT KEY",
     .summary = "Propose to take an entry down, or hide it on this node",
-    .help =
-        "The content is deleted and not accepted again; the entry remains, so that the feed's "
-        "proofs stay valid. Without --local, this writes a record for governors to sign, "
-        "which also blocks later versions of the key until they lift the block. A takedown of a "
-        "dataset covers its parts.",
+    .help = "A takedown deletes the entry's document, and the document is not accepted again. The "
+            "entry remains without its document, so that the feed's proofs stay valid. A takedown "
+            "of a dataset also covers the parts in which a large dataset is stored.\n\n"
+            "With --local, the takedown applies only to this node. Otherwise, the command writes a "
+            "record for governors to sign. That record also blocks later versions of the entry, "
+            "until the governors lift the block.",
     .example = "fedcat takedown \"Nimbus Cloud SAS\" https://nimbus.example/offers/7 --local "
                "--reason \"court order 12/2026\"",
     .options = options,

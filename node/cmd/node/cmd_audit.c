@@ -147,10 +147,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_audit = {
     .name = "audit",
-    .summary = "List what users did over HTTP on this node (records: log)",
-    .help = "Lists sign-ins, changes, and changes that a signed-in user was refused, oldest first, "
-            "each with its HTTP status. The log is in audit/ and names entries by the hash of "
-            "their key.",
+    .summary = "List what users did over HTTP (for signed records, use log)",
+    .help = "Lists the audit log, oldest first, with the HTTP status of each request. The log "
+            "records sign-ins, changes, and a signed-in user's attempts at changes that were "
+            "refused. A line with the method KEEP-KEY records that the operator kept a feed key "
+            "with fedcat repair.\n\n"
+            "The log is stored in audit/. It names an entry by the hash of the entry's key.",
     .example = "fedcat audit --since 2026-03-01 --user shop",
     .options = options,
     .check = check,

@@ -59,11 +59,14 @@ static enum fc_exit show_clock(struct fc_cli *cli, struct fc_client *client, voi
 const struct fc_command fc_command_clock = {
     .name = "clock",
     .summary = "Compare this machine's time with that of its peers, or confirm it",
-    .help = "After a start or a jump of the clock, a node signs nothing by itself until other "
-            "operators have confirmed its time and that its feeds are up to date. Use --confirm if "
-            "none can, or if their clocks are wrong. Do not use it after a rollback to a disk "
-            "snapshot: the node could then fork its own feed. A confirmation lasts until the clock "
-            "jumps, or the node is stopped for five minutes.",
+    .help = "A node signs some things by itself, such as heartbeats. After a start or a jump of "
+            "its clock, it suspends that signing until other operators' nodes have confirmed that "
+            "its time is right and that its own feeds are up to date.\n\n"
+            "Use --confirm if no other node can be reached, or if the other nodes' clocks are "
+            "wrong. Your confirmation lasts until the clock jumps, or until the node is stopped "
+            "for five minutes.\n\n"
+            "Do not use --confirm after a rollback to a disk snapshot. The node could then sign a "
+            "second version with a number that it has already used, which forks its feed.",
     .example = "fedcat clock --confirm",
     .options = options,
     .input = &(struct input){0},

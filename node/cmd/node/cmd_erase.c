@@ -133,13 +133,15 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
 const struct fc_command fc_command_erase = {
     .name = "erase",
     .summary = "Erase deleted and taken-down text from the node's files now",
-    .help = "Erases it from the database, the search index, the journal and the signing counters, "
-            "and deletes set-aside stores, harvested pages that may hold such text, the details of "
-            "harvest reports, "
-            "expired applications and temporary files. Current entries are not affected, and the "
-            "node may be running. Returns when it is done; anything that could not be erased is "
-            "listed, with exit status 3. A running node does this by itself, so that nothing stays "
-            "longer than erase_within (24 hours by default). Backups and exports are not changed.",
+    .help = "Text that was deleted or taken down can linger in the node's files. This command "
+            "erases it from the database, the search index, the journal and the signing counters. "
+            "It also deletes old stores that were set aside, harvested pages that may hold such "
+            "text, the details of harvest reports, expired applications and temporary files. It "
+            "does not change current entries, backups or exports.\n\n"
+            "The node may be running. The command returns when it is done. If anything could not "
+            "be erased, the command lists it and exits with status 3.\n\n"
+            "A running node also erases such text by itself, within the time set by erase_within "
+            "(24 hours by default).",
     .example = "fedcat erase",
     .options = options,
     .input = &(struct input){0},

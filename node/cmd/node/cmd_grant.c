@@ -239,11 +239,12 @@ const struct fc_command fc_command_grant = {
     .name = "grant",
     .args = "list | add USER | revoke USER",
     .summary = "Manage users' rights to publish, read and administer",
-    .help =
-        "A grant lets a signed-in user publish for a participant, read its restricted offers, or "
-        "add and remove its users in the browser. Users who apply in the browser get all three "
-        "for their own organisation. USER is a token's name, or the id that users see under "
-        "\"My account\". Changes take effect immediately.",
+    .help = "A grant gives a signed-in user a role for one participant. A publisher can publish "
+            "for the participant, a reader can read its restricted offers, and an admin can add "
+            "and remove its users in the browser. Users who apply for membership in the browser "
+            "get all three roles for their own organisation.\n\n"
+            "USER is a token's name, or the id that the user sees under \"My account\". Changes "
+            "take effect immediately.",
     .example = "fedcat grant revoke 3fa85f645717 --participant \"Nimbus Cloud\"",
     .options = options,
     .check = check,

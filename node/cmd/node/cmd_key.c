@@ -204,14 +204,17 @@ const struct fc_command fc_command_key = {
     .name = "key",
     .args = "new KIND [NAME] [-- COMMAND...] | show FILE | seal FILE | list | export DIR",
     .summary = "Create, show, passphrase-protect, list and export keys",
-    .help = "Kinds: governor (signs charters and certificates), feed (signs a participant's "
-            "entries), recovery (replaces a lost feed key), node (identifies the node to peers). "
-            "Key files are created with mode 0600 and rejected if other users can read them. seal "
-            "sets or changes the passphrase of an existing key. export copies the reading, "
-            "recovery and governor keys, which backups leave out, to a folder. For reading keys, "
-            "see fedcat reading-key. A governor key can stay on a token: with --public, its file "
-            "names a COMMAND that reads 32 bytes and writes their Ed25519 signature. {in} and "
-            "{out} in COMMAND stand for files that replace its standard input and output.",
+    .help = "There are four kinds of key. A governor key signs charters and certificates. A feed "
+            "key signs a participant's entries. A recovery key replaces a lost feed key. A node "
+            "key identifies the node to its peers. For the keys that open restricted offers, see "
+            "fedcat reading-key.\n\n"
+            "Key files are created with mode 0600, and are rejected if other users can read them. "
+            "`seal` sets or changes the passphrase of an existing key. `export` copies the "
+            "reading, recovery and governor keys to a folder, because backups leave them out.\n\n"
+            "A governor key can stay on a hardware token. Create its key file with --public, and "
+            "give the COMMAND that signs with the token. COMMAND must read 32 bytes and write "
+            "their Ed25519 signature. If it needs files instead of standard input and output, "
+            "write {in} and {out} for their names.",
     .example = "fedcat key new governor alice --seal",
     .options = options,
     .home = FC_HOME_OWN,

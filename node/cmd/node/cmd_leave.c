@@ -368,11 +368,11 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
 const struct fc_command fc_command_leave = {
     .name = "leave",
     .summary = "Leave the federation: delete your entries, retire your nodes",
-    .help =
-        "After confirmation, pauses the participant's sources, deletes its entries, waits until "
-        "a peer has the deletion, retires its nodes and writes a removal for the governors to "
-        "sign. The node must be running. If the command is interrupted, run it again. With "
-        "--as, a hosted participant leaves and the node stays.",
+    .help = "The command asks for confirmation. It then pauses the participant's sources, deletes "
+            "its entries, waits until a peer has received the deletion, and retires the "
+            "participant's nodes. Finally, it writes a removal for the governors to sign.\n\n"
+            "The node must be running. If the command is interrupted, run it again. With --as, "
+            "only that hosted participant leaves, and the node stays in the federation.",
     .example = "fedcat leave --as alpha.example",
     .options = options,
     .input = &(struct input){.reason = "left at its own request", .wait_ms = DEFAULT_WAIT_MS},

@@ -287,9 +287,10 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
 const struct fc_command fc_command_node = {
     .name = "node",
     .args = "[list | add NODE-KEY | drop NODE-KEY]",
-    .summary = "Add, drop and list your own nodes (everyone's: see nodes)",
-    .help = "Create a second node with fedcat init and fedcat join FILE, then add it on the node "
-            "that has the operator's feed key. Add it again when its endpoint changes.",
+    .summary = "Add, drop and list your own nodes (for all nodes, use nodes)",
+    .help = "To run a second node, create it with fedcat init and fedcat join FILE. Then run "
+            "fedcat node add on the node that has the operator's feed key. If the second node's "
+            "endpoint changes, run fedcat node add again.",
     .example = "fedcat node add 5c1f... --endpoint tcp://second.nimbus.example:7400",
     .options = options,
     .check = check,

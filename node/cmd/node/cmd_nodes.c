@@ -123,11 +123,12 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx
 
 const struct fc_command fc_command_nodes = {
     .name = "nodes",
-    .summary = "List all nodes of the federation (your own: see node)",
-    .help = "Shows what each node has announced: its release, and whether it follows the rule that "
-            "makes a federation private. The first releases announce nothing, nor does a node that "
-            "cannot sign with its operator's feed key. On a terminal, it also shows each "
-            "operator's country, and this node's link to each node.",
+    .summary = "List all nodes of the federation (for your own, use node)",
+    .help = "Shows what each node has announced about itself: its release, and whether it follows "
+            "the rule that makes a federation private. Nothing is shown for a node that runs an "
+            "early release, or that cannot sign with its operator's feed key.\n\n"
+            "At a terminal, the list also shows each operator's country, and whether this node is "
+            "connected to each node.",
     .example = "fedcat nodes",
     .work = list,
     .run = fc_client_run_command,

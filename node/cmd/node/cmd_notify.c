@@ -204,11 +204,12 @@ const struct fc_command fc_command_notify = {
     .name = "notify",
     .args = "key | new FILE | allow NAME FILE | list | remove NAME",
     .summary = "Manage the CURVE certificates for ZeroMQ notifications",
-    .help = "\"key\" prints the node's public certificate, which subscribers need. \"new\" writes "
-            "a subscriber's certificates to FILE and FILE_secret, and needs no node. \"allow\" "
-            "admits the owner of a public certificate, and \"remove\" disconnects it; a running "
-            "node applies both within a second. Certificates are required if notify.curve is true "
-            "in fedcat.yaml.",
+    .help = "A node can notify other programs of changes over ZeroMQ. If notify.curve is true in "
+            "fedcat.yaml, each subscriber needs a certificate.\n\n"
+            "`key` prints the node's public certificate, which subscribers need. `new` writes a "
+            "subscriber's certificates to FILE and FILE_secret, and needs no node. `allow` admits "
+            "the subscriber whose public certificate is in FILE, and `remove` disconnects that "
+            "subscriber. A running node applies either change within a second.",
     .example = "fedcat notify allow portal portal.key",
     .options = options,
     .check = check,

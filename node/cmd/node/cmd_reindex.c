@@ -126,11 +126,11 @@ static enum fc_exit reindex(struct fc_cli *cli, struct fc_client *client, void *
 const struct fc_command fc_command_reindex = {
     .name = "reindex",
     .summary = "Rebuild the search index from the entries",
-    .help = "The index is updated automatically with every change, and an index in an older format "
-            "is rebuilt when the node starts or at the next search. A running node keeps working "
-            "during a rebuild: it searches the old index until the new one is complete, so the "
-            "disk must have space for both. The command waits for the rebuild, but a running node "
-            "finishes it even if you interrupt the command.",
+    .help = "You rarely need this command. The index is updated with every change, and an index in "
+            "an older format is rebuilt when the node starts or at the next search.\n\n"
+            "A running node keeps working during a rebuild. It searches the old index until the "
+            "new one is complete, so the disk must have space for both. The command waits for the "
+            "rebuild. If you interrupt the command, a running node still finishes the rebuild.",
     .example = "fedcat reindex",
     .work = reindex,
     .run = fc_client_run_command,

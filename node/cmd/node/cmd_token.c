@@ -202,10 +202,10 @@ const struct fc_command fc_command_token = {
     .name = "token",
     .args = "new NAME | list | revoke NAME",
     .summary = "Create, list and revoke tokens for the API and for sign-in",
-    .help =
-        "A token is printed only once; the node stores its hash in tokens/ with mode 0600. "
-        "Clients send it as \"Authorization: Bearer TOKEN\". Revoking a token takes effect "
-        "immediately, without a restart, and ends the browser sessions that were started with it.",
+    .help = "A token is printed only once. The node stores only its hash, in tokens/ with mode "
+            "0600. Clients send the token as \"Authorization: Bearer TOKEN\".\n\n"
+            "Revoking a token takes effect immediately, without a restart. It also ends the "
+            "browser sessions that were started with the token.",
     .example = "fedcat token new shop --participant \"Nimbus Cloud\"",
     .options = options,
     .check = check,

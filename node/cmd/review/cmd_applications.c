@@ -19,9 +19,9 @@ struct input {
 #define NOT_GIVEN UINT64_MAX
 
 static const struct fc_option options[] = {
-    {"out", 'o', "FILE", "save: output file (default: standard output)", FC_TEXT(out)},
-    {"all", 0, NULL, "drop: all pending applications", FC_FLAG(all)},
-    {"older-than", 0, "TIME", "drop: applications older than this, such as 7d or 12h",
+    {"out", 'o', "FILE", "With save: output file (default: standard output)", FC_TEXT(out)},
+    {"all", 0, NULL, "With drop: all pending applications", FC_FLAG(all)},
+    {"older-than", 0, "TIME", "With drop: applications older than this, such as 7d or 12h",
      FC_DURATION(older_ms)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENTS(which, count, NULL),
@@ -130,9 +130,9 @@ const struct fc_command fc_command_applications = {
     .name = "applications",
     .args = "[list | save ID | drop ID... | drop --all | drop --older-than TIME]",
     .summary = "List, save and drop applications received over HTTP",
-    .help = "Up to 256 applications are kept in applications/ for 30 days. When it is full, a new "
-            "one replaces the oldest, provided that is at least a day old. Governors sign them "
-            "with fedcat review.",
+    .help = "The node keeps up to 256 applications in applications/, each for 30 days. When that "
+            "folder is full, a new application replaces the oldest one, if the oldest is at least "
+            "a day old. Governors sign applications with fedcat review.",
     .example = "fedcat applications save 3fa9 -o acme.app",
     .options = options,
     .check = check,

@@ -52,8 +52,8 @@ static const struct fc_option options[] = {
      "in keys/)",
      FC_TEXTS(common.keys, common.key_count)},
     {"yes", 'y', NULL,
-     "Sign everything pending without prompting, not only FILE; skips readmissions, possible "
-     "duplicates, declined items, overtaken proposals and extreme numbers",
+     "Sign everything that is pending, not only FILE, without prompting. Items that need "
+     "a closer look, such as readmissions, possible duplicates and declined items, are skipped",
      FC_FLAG(yes)},
     {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
      FC_TEXTS(only, only_count)},
@@ -61,8 +61,8 @@ static const struct fc_option options[] = {
      "Sign only the record with exactly this hash, which --json shows as record.hash",
      FC_TEXT(hash)},
     {"continuing", 0, "OLD-HOME",
-     "Sign only for the members who move here with the same details as in this home or backup of "
-     "their old federation",
+     "Sign only the applications of members who move here with unchanged details. OLD-HOME "
+     "is a node's directory or a backup from their old federation",
      FC_TEXT(continuing)},
     {"decline", 0, "REASON",
      "Decline the items of --only or --hash instead; the applicant and the other governors can "
@@ -71,8 +71,8 @@ static const struct fc_option options[] = {
     {"drop", 0, "ID", "Discard this item on this node only, and sign nothing (may be repeated)",
      FC_TEXTS(drop, drop_count)},
     {"dismiss", 0, "ID",
-     "Stop offering the lapsed decision or overtaken proposal with this id prefix, or with "
-     "\"unverified\" all that no current governor signed (may be repeated)",
+     "Stop showing the lapsed decision or outdated proposal with this id prefix. The word "
+     "\"unverified\" dismisses all items that no current governor has signed (may be repeated)",
      FC_TEXTS(dismiss, dismiss_count)},
     {"records", 0, "FILE",
      "Validate against the records in FILE (charters first) instead of this node's",
@@ -669,15 +669,17 @@ const struct fc_command fc_command_review = {
     .name = "review",
     .args = "[FILE...]",
     .summary = "Review and sign applications and decisions",
-    .help = "Shows applications received over HTTP, records that lack signatures, decisions that "
-            "lapsed in a charter rotation and certificates "
-            "that expire within 30 days, and signs all of them or those you choose. Records that "
-            "then have enough signatures are submitted. The rest are collected in to-sign.fcr for "
-            "another governor to review, and forwarded to the nodes in governance.forward_to or "
-            "--send. FILE adds "
-            "applications, certificates, revocations, takedowns or charters that someone sent you. "
-            "A file that needs no governor's signature, such as a signed delta, is submitted at "
-            "once. A founding file is signed in place, without a node.",
+    .help = "Shows everything that is waiting for a governor: applications received over HTTP, "
+            "records that lack signatures, decisions that lapsed when the charter was replaced, "
+            "and certificates that expire within 30 days. You can sign all of them, or choose "
+            "some.\n\n"
+            "Records that then have enough signatures are submitted. The other records are "
+            "collected in to-sign.fcr for another governor to review. They are also forwarded to "
+            "the nodes that are named in governance.forward_to or with --send.\n\n"
+            "To review applications, certificates, revocations, takedowns or charters that someone "
+            "sent you, name them as FILE. A file that needs no governor's signature, such as a "
+            "signed delta, is submitted at once. The file that fedcat setup writes for a new "
+            "federation's governors is signed in place, and needs no node.",
     .example = "fedcat review --key alice.key",
     .options = options,
     .check = check,

@@ -186,10 +186,12 @@ const struct fc_command fc_command_submit = {
     .args = "[FILE...]",
     .summary = "Submit signed files to this node, or your offers to a hub",
     .help = "Accepts charters, certificates, revocations and takedowns that have all required "
-            "signatures, and deltas written by fedcat sign. With --to, a provider publishes "
-            "without running a node: the command fetches its certificate, checks that no hub has a "
-            "version that this home lacks, and sends what publish, import and source run have "
-            "signed here. Run it every hour, so that the feed gets its heartbeats.",
+            "signatures. It also accepts deltas written by fedcat sign.\n\n"
+            "With --to, a provider publishes through hubs without running a node. The command "
+            "fetches the provider's certificate, and checks that no hub has a version of the feed "
+            "that this machine lacks. It then sends everything that fedcat publish, fedcat import "
+            "and fedcat source run have signed on this machine. Run it every hour, so that the "
+            "feed gets its heartbeats.",
     .example = "fedcat submit nimbus-certificate.fcr",
     .options = options,
     .check = check_options,

@@ -37,7 +37,8 @@ static const struct fc_option options[] = {
     {"base", 0, "IRI", "Base for relative IRIs in the input and the shapes", FC_TEXT(base)},
     {"report", 0, "text|turtle|json", "Format of the report (default: text)", FC_TEXT(report)},
     {"format", 'f', "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "Input format, or another that import reads (default: detected from the file's name or "
+     "Input format; the other formats of fedcat import also work (default: detected from the "
+     "file's name or "
      "content)",
      FC_TEXT(format)},
     {"merge", 0, NULL, "Validate all files as one graph, such as the pages of a catalogue",
@@ -248,14 +249,16 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_validate = {
     .name = "validate",
     .args = "FILE|DIR|-...",
-    .summary = "Check catalogue files against rules (the database: see verify)",
-    .help = "Reads everything that publish and import read. For each violation it names the entry, "
-            "the line, what is wrong, what is allowed and how to fix it. Credentials are also "
-            "checked against the W3C data model. With --shapes it needs no node, and owl:imports "
-            "are looked for among the given files and in their folders; nothing is downloaded. "
+    .summary = "Check files against rules (for the database, use verify)",
+    .help = "Reads every format that fedcat publish and fedcat import read. For each violation, "
+            "the report names the entry, the line, what is wrong, what is allowed, and how to fix "
+            "it. Credentials are also checked against the W3C data model.\n\n"
+            "With --shapes, the command needs no node. If the shapes use owl:imports, it looks for "
+            "the imported files among the given files and in their folders. Nothing is "
+            "downloaded.\n\n"
             "The exit status is 0 if the data conforms, 3 if it does not, and 2 if a file cannot "
-            "be read. As in SHACL, a warning makes data not conform, unless --allow-warnings is "
-            "given or the federation's rules are used.",
+            "be read. With --shapes, data that has only warnings does not conform, as in SHACL, "
+            "unless you give --allow-warnings. With the federation's rules, such data conforms.",
     .example = "fedcat validate catalog.ttl --shapes dcat-ap-shapes.ttl",
     .options = options,
     .check = check_options,

@@ -170,7 +170,7 @@
       "Save them with fedcat key export DIR, and move DIR off the machine.") \
     X(BACKUP_OLD, "backup_old", WARNING, 86400, DETAILS_ABOVE, NONE, "FedcatBackupOld", \
       "The node has no recent backup.", \
-      "Run fedcat backup, or with the package: sudo systemctl enable --now fedcat-backup.timer") \
+      "Run fedcat backup DIR, or with the package: sudo systemctl enable --now fedcat-backup.timer") \
     X(FUTURE_VERSION, "future_version", INFO, 900, DETAILS_HERE, NONE, "FedcatFeedHeldBack", \
       "A peer has a version of a feed that is dated in the future, so this node cannot accept it yet.", \
       "If this machine's time is right, tell the feed's owner.") \

@@ -357,12 +357,14 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_export = {
     .name = "export",
     .summary = "Export entries as NDJSON, files, DCAT-AP or a spreadsheet",
-    .help = "DCAT-AP is the format that CKAN, piveau and data.europa.eu harvest. The export lists "
+    .help = "NDJSON contains each entry's metadata and document. A credential in compact form "
+            "(JWT) appears as a string.\n\n"
+            "DCAT-AP is the format that CKAN, piveau and data.europa.eu harvest. This export lists "
             "all active and deprecated entries, each with a record of who signed it and when. "
-            "Entries keep all their statements unless --profile omits those that DCAT-AP 3.0.1 "
-            "does not allow. NDJSON contains each entry's metadata and document; a credential in "
-            "compact form (JWT) appears as a string. A spreadsheet has the offers of one "
-            "participant (default: the node's operator), for editing and importing again. "
+            "Entries keep all their statements. With --profile, statements that DCAT-AP 3.0.1 does "
+            "not allow are left out.\n\n"
+            "A spreadsheet has the offers of one participant, by default the node's operator. You "
+            "can edit it and import it again.\n\n"
             "Restricted offers are exported only with --restricted, which needs the participant's "
             "reading key.",
     .example = "fedcat export --out catalogue.ndjson",

@@ -261,16 +261,17 @@ const struct fc_command fc_command_group = {
         "new NAME [MEMBER...] | add NAME MEMBER... | remove NAME MEMBER... | list | show NAME | "
         "delete NAME | refresh | confirm [MEMBER]",
     .summary = "Manage the groups that can read your restricted offers",
-    .help =
-        "A MEMBER is a participant's name, id or id prefix. It can read once it has a reading "
-        "key. The built-in group \"members\" holds all current members of the federation. A "
-        "member that is removed, revoked or expired keeps what it could read, and reads nothing "
-        "that is published afterwards. refresh applies such changes now; a running node does "
-        "that by itself if it can sign. confirm lists the members and lets restricted publishing "
-        "go on after a recovery that may have lost a removal. confirm MEMBER lets a member read "
-        "again after "
-        "the governors have set its keys; ask the member for its reading key first. A group has at "
-        "most 4,096 members.",
+    .help = "A MEMBER is a participant's name, id or id prefix. A member can read the group's "
+            "offers as soon as it has a reading key. A group has at most 4,096 members. The "
+            "built-in group \"members\" holds all current members of the federation.\n\n"
+            "A member that is removed, revoked or expired keeps what it could already read, but "
+            "cannot read anything that is published afterwards. `refresh` applies such changes of "
+            "membership now. A running node applies them by itself if it can sign.\n\n"
+            "After you recover a feed, restricted publishing may be paused, because the recovery "
+            "may have lost the removal of a member. `confirm` lists the members and resumes "
+            "publishing.\n\n"
+            "If the governors have set a member's keys, that member cannot read new offers until "
+            "you run `confirm MEMBER`. Ask the member for its reading key first.",
     .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
     .options = options,
     .check = check,

@@ -216,11 +216,13 @@ const struct fc_command fc_command_reading_key = {
     .name = "reading-key",
     .args = "new | list | export FILE | import FILE|DIR | delete KEY",
     .summary = "Manage the keys that open restricted offers",
-    .help =
-        "new makes a participant's reading key and publishes its public half, so that providers "
-        "can encrypt to it. export and import keep a copy of it, or lend it to another node, "
-        "which can then read for the participant but not sign. Backups leave reading keys out: "
-        "fedcat key export saves all of them in a folder, which import also reads.",
+    .help = "`new` creates a participant's reading key and publishes its public half, so that "
+            "providers can encrypt offers for the participant.\n\n"
+            "`export` writes a copy of the key to a file, and `import` reads such a file. Use them "
+            "to keep a copy, or to lend the key to another node. That node can then read for the "
+            "participant, but cannot sign for it.\n\n"
+            "Backups do not contain reading keys. fedcat key export saves all of them in a folder, "
+            "which `import` can also read.",
     .example = "fedcat reading-key export reading.key",
     .options = options,
     .check = check,

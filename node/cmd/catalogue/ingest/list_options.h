@@ -19,7 +19,7 @@ struct fc_list_options {
      FC_TEXT(list.map)}
 #define FC_LIST_OPTIONS                                                                            \
     FC_LIST_MAP_OPTION,                                                                            \
-    {"service", 0, "KEY", "The published service whose sizes a price list has",                    \
+    {"service", 0, "KEY", "The published service that the price list's machine sizes belong to",    \
      FC_TEXT(list.service)},                                                                       \
     {"max-age", 0, "TIME", "When a price list counts as stale, in whole days (default: 7d)",       \
      FC_DURATION(list.max_age_ms)}

@@ -35,10 +35,11 @@ static const struct fc_option options[] = {
     {"dry-run", 'n', NULL, "With import: show what would change, and publish nothing",
      FC_FLAG(dry_run)},
     {"complete", 0, NULL,
-     "With import: the sheet is the whole register, so end the rows that it lacks",
+     "With import: the sheet is the whole register, so end the published rows that are not in it",
      FC_FLAG(is_complete)},
     {"max-delete", 0, "N|N%",
-     "With --complete: how many absent rows may end (default: as for import)", FC_TEXT(max_delete)},
+     "With --complete: how many missing rows may be ended (default: as in fedcat import)",
+     FC_TEXT(max_delete)},
     {"map", 0, "NAME|FILE",
      "With import: read the file with this shipped mapping or jq file (default: detected)",
      FC_TEXT(list.map)},
@@ -218,14 +219,16 @@ const struct fc_command fc_command_register = {
     .name = "register",
     .args = "import SHEET | withdraw KEY... | accept KEY... | list",
     .summary = "Publish a register of the certificates that others hold",
-    .help = "A SHEET is a CSV, XLSX or ODS file with the columns holder, scheme and status, and "
-            "optionally service, offers, valid from, valid until, scope, number, url, company "
-            "number and website. A holder is a participant's name, id, id prefix, URL or DID; with "
-            "a company number or a website, it need not have joined yet. Each row becomes a public "
-            "entry, which counts once the governors name you as an issuer of its scheme. Without "
-            "--complete, a row that is absent from a later sheet is kept until you withdraw it. "
-            "list flags the offers that were edited since, and accept takes the keys of rows or "
-            "offers and records them as they are now.",
+    .help = "A SHEET is a CSV, XLSX or ODS file with the columns holder, scheme and status. It may "
+            "also have the columns service, offers, valid from, valid until, scope, number, url, "
+            "company number and website.\n\n"
+            "A holder is a participant's name, id, id prefix, URL or DID. If the row has a company "
+            "number or a website, the holder need not have joined the federation yet.\n\n"
+            "Each row becomes a public entry. It counts as an attestation once the governors have "
+            "named you as an issuer for its scheme. A row that is missing from a later sheet is "
+            "kept until you withdraw it, unless you import that sheet with --complete.\n\n"
+            "`list` marks the offers that were edited after you listed them. `accept` takes the "
+            "keys of rows or offers, and makes the rows cover those offers as they are now.",
     .example = "fedcat register import qualified.xlsx --scheme secnumcloud",
     .options = options,
     .check = check,

@@ -24,13 +24,15 @@ static const struct fc_option options[] = {
      "repeated)",
      FC_TEXTS(key_places, key_place_count)},
     {"new-audience", 0, NULL,
-     "Also copy the offers and sources for all members, and the entries of a private federation",
+     "Also copy offers and sources that are restricted to all members, and the entries of a "
+     "private federation, although other members will then read them",
      FC_FLAG(accepts_new_audience)},
     {"participant", 'p', "WHO",
-     "Without its recovery key: copy this old participant's entries to a member that has joined "
-     "anew",
+     "Copy this old participant's entries to a member that has joined under a new id, if its "
+     "recovery key is lost",
      FC_TEXT(participant)},
-    {"as", 0, "NAME", "With --participant: that member, or its key (default: the node's operator)",
+    {"as", 0, "NAME",
+     "With --participant: the new member, or the name of its key (default: the node's operator)",
      FC_TEXT(as)},
     {"federation", 'f', "ID", "The expected federation id, obtained through another channel",
      FC_TEXT(federation)},
@@ -174,12 +176,14 @@ const struct fc_command fc_command_move = {
     .name = "move",
     .args = "ADDRESS...",
     .summary = "Leave for another federation, with the same id and entries",
-    .help =
-        "An ADDRESS is as for fedcat join. The first run creates the new home, applies for each "
-        "participant whose recovery key is given, and says what will and will not move. Run it "
-        "again after the governors have signed, and it copies entries with their statuses, "
-        "groups, restricted offers and sources. It can be interrupted, and never copies "
-        "anything twice. The exit status is 3 if entries wait or stay behind.",
+    .help = "An ADDRESS says where to find the new federation, as in fedcat join.\n\n"
+            "Moving takes two runs. The first creates the new node's directory, applies for each "
+            "participant whose recovery key you give, and says what will and will not move. Run "
+            "the command again after the new governors have admitted you. It then copies your "
+            "entries with their statuses, your groups, your restricted offers and your sources.\n\n"
+            "You can interrupt the command and repeat it, because it never copies anything twice. "
+            "The exit status is 3 if some entries are still waiting to be copied, or cannot be "
+            "copied.",
     .example = "fedcat move https://node.new.example --from /var/lib/fedcat --home "
                "/var/lib/fedcat-new --recovery /media/safe/keys",
     .options = options,

@@ -220,8 +220,9 @@ const struct fc_command fc_command_backup = {
     .name = "backup",
     .args = "DIR",
     .summary = "Copy the database and the configuration to a new directory",
-    .help = "Works while the node is running. Keys, signing counters and tokens are not copied: "
-            "save keys with fedcat key export, and never copy a counter.",
+    .help = "Works while the node is running. The backup does not contain keys, signing counters "
+            "or tokens. Save the keys with fedcat key export. Never copy a signing counter, "
+            "because an outdated copy lets its key sign the same version twice.",
     .example = "fedcat backup /srv/backup/fedcat-monday",
     .options = backup_options,
     .check = check,

@@ -45,7 +45,8 @@ static const struct fc_option options[] = {
     {"out", 'o', "FILE", "Also write the certificate to this file", FC_TEXT(out)},
     {"via", 0, "URL", "Also submit the recovery at this member's page (may be repeated)",
      FC_TEXTS(via, via_count)},
-    {"wait", 0, "DURATION", "Have status 3 unless a peer confirms it in this time",
+    {"wait", 0, "DURATION",
+     "Exit with status 3 unless a peer confirms the recovery within this time",
      FC_DURATION(wait_ms)},
     {"dry-run", 0, NULL, "Only list what a recovery would discard, revert or bring back",
      FC_FLAG(dry_run)},
@@ -625,13 +626,15 @@ const struct fc_command fc_command_recover = {
     .name = "recover",
     .args = "PARTICIPANT",
     .summary = "Feed key lost or stolen: replace it on this node",
-    .help = "Use this when a feed key was lost, stolen or restored without its counter, or has "
-            "signed two heads with the same version or one that is dated in the future. The new "
-            "key replaces the old one in keys/. This node's entries and the participant's nodes "
-            "are kept, and the old key can add no more. Changes that only other nodes hold are "
-            "lost: a running node lists them first, and a terminal asks. Unless another "
-            "node confirms that it has the recovery, the exit status is 3, and a file is written "
-            "for you to pass on.",
+    .help = "Use this command if a feed key was lost, was stolen, or was restored without its "
+            "counter. Also use it if the key has signed two heads with the same version, or a head "
+            "that is dated in the future.\n\n"
+            "The new key replaces the old one in keys/, and the old key can publish nothing more. "
+            "The entries on this node and the participant's nodes are kept. Changes that only "
+            "other nodes hold are lost. If the node is running, the command lists those changes "
+            "first, and at a terminal it asks before it goes on.\n\n"
+            "If no other node confirms that it has received the recovery, the command exits with "
+            "status 3. It then writes the recovery to a file, for you to pass to another operator.",
     .example = "fedcat recover \"Nimbus Cloud SAS\" --recovery operator",
     .options = options,
     .check = check,

@@ -40,12 +40,15 @@ const struct fc_command fc_command_restore = {
     .name = "restore",
     .args = "[DIR | URL]",
     .summary = "Machine or database lost: restore it from a backup or a peer",
-    .help = "With --recovery, it creates a node key, announces the node, retires the dead one, "
-            "asks the other nodes for newer versions, and replaces the feed keys. It goes on only "
-            "if more than half of them answer, and can be interrupted and repeated. Without a "
-            "backup, name a member's URL. "
-            "Without --recovery, only the store is restored, for a node that still has its keys. A "
-            "restored node is not ready and serves no entries until it has caught up.",
+    .help = "Restores the node from the backup in DIR. If you have no backup, name a member's URL "
+            "instead. A restored node is not ready, and serves no entries, until it has caught up "
+            "with its peers.\n\n"
+            "If the node still has its keys, leave out --recovery. Only the store is then "
+            "restored.\n\n"
+            "If the machine is lost, add --recovery. The command then creates a node key, "
+            "announces the new node, retires the dead one, asks the other nodes for newer versions "
+            "of your feeds, and replaces the feed keys. It goes on only if more than half of the "
+            "other nodes answer. You can interrupt it and repeat it.",
     .example = "fedcat restore /srv/backup/monday --recovery safe/ --via https://hub.example",
     .options = options,
     .home = FC_HOME_OWN,

@@ -46,10 +46,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_takeover = {
     .name = "takeover",
     .summary = "Publishing node lost: move its feeds to this standby node",
-    .help = "Asks the other nodes for newer versions, gives each participant a new feed key on "
-            "this node, and reports the last version that is kept. The old node stops signing when "
-            "it learns of this. Never copy a feed key or its counter instead. The command can be "
-            "repeated.",
+    .help = "The command asks the other nodes for newer versions of the feeds, gives each "
+            "participant a new feed key on this node, and reports the last version that is kept. "
+            "The old node stops signing when it learns of the takeover. You can repeat the "
+            "command.\n\n"
+            "Never copy a feed key or its counter to the standby node instead of using this "
+            "command.",
     .example = "fedcat takeover --recovery /media/safe/recovery-operator.key",
     .options = options,
     .check = check,

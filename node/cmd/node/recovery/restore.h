@@ -29,7 +29,8 @@ struct fc_restore {
      FC_TEXT(restore.address)}, \
     {"listen", 0, "ENDPOINT", "Listen here (default with --address: its port on all interfaces)", \
      FC_TEXT(restore.listen)}, \
-    {"replaces", 0, "NODE-KEY", "The dead node, or none, if the command cannot tell", \
+    {"replaces", 0, "NODE-KEY", \
+     "The key of the dead node, or the word none; needed only if the command cannot tell", \
      FC_TEXT(restore.replaces)}, \
     FC_TAKEOVER_OPTIONS(restore), \
     {"force", 'f', NULL, "Move an existing store aside", FC_FLAG(restore.force)}, \

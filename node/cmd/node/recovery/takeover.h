@@ -35,7 +35,8 @@ struct fc_takeover {
      FC_FLAG(options.stolen)}, \
     {"wait", 0, "DURATION", "Wait this long for nodes that do not answer (default: 2m)", \
      FC_DURATION(options.wait_ms)}, \
-    {"caught-up", 0, NULL, "Do not ask other nodes: newer versions that they hold are lost", \
+    {"caught-up", 0, NULL, \
+     "Do not ask other nodes for newer versions; any that they hold are lost", \
      FC_FLAG(options.caught_up)}
 /* clang-format on */
 

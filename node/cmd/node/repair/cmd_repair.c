@@ -144,13 +144,15 @@ const struct fc_command fc_command_repair = {
     .name = "repair",
     .args = "[BACKUP | URL]",
     .summary = "Find out what is wrong with this node, and fix it",
-    .help =
-        "Says what is wrong, what it would do and what would be lost, and asks before each "
-        "step. It repairs a damaged or lost database, a rollback to a snapshot, paused signing, "
-        "and lost or stolen keys. On a new machine, name a backup or a member's URL, and add "
-        "--recovery. On a standby, --recovery moves publishing there. A stopped node is started "
-        "for as long as the command runs. The command can be interrupted and repeated. The exit "
-        "status is 0 if nothing is left to repair, and otherwise 3.",
+    .help = "The command says what is wrong, what it would do and what would be lost, and asks "
+            "before each step. It repairs a damaged or lost database, a rollback to a disk "
+            "snapshot, paused signing, and lost or stolen keys.\n\n"
+            "To rebuild a node on a new machine, name a backup or a member's URL, and add "
+            "--recovery. To move publishing to a standby node, run the command there with "
+            "--recovery.\n\n"
+            "If the node is stopped, the command starts it, and stops it again at the end. You can "
+            "interrupt the command and repeat it. The exit status is 0 if nothing is left to "
+            "repair, and otherwise 3.",
     .example = "fedcat repair",
     .options = options,
     .home = FC_HOME_NEW_NODE,

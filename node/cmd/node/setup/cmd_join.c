@@ -421,17 +421,20 @@ const struct fc_command fc_command_join = {
     .name = "join",
     .args = "ADDRESS...",
     .summary = "Create this node and apply to join a federation",
-    .help =
-        "An ADDRESS is a member's URL, a bootstrap file (see fedcat bootstrap), a DNS seed "
-        "(dns:NAME or dns://SERVER-IP:PORT/NAME), the federation's first charter, or "
-        "tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. All must belong to one federation. Their peers "
-        "are merged, and those that fail are reported and skipped. With a URL or --name, or on a "
-        "terminal when there is no node yet, the command prompts for missing options, creates the "
-        "keys and configuration, writes the application to a file and submits it to each URL. "
-        "Running it again resubmits the application, which is how a certificate is renewed; if a "
-        "new one must be signed and the recovery key is not in keys/, specify it with --recovery. "
-        "Otherwise it only sets the federation of an existing node or adds peers to dial, even "
-        "while the node runs.",
+    .help = "An ADDRESS says where to find the federation. It is the URL of a member's web page, a "
+            "bootstrap file (see fedcat bootstrap), a DNS seed (dns:NAME or "
+            "dns://SERVER-IP:PORT/NAME), a file with the federation's first charter, or "
+            "tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. All addresses must belong to one federation. "
+            "The node uses the peers from all of them. An address that fails is reported and "
+            "skipped.\n\n"
+            "The command applies for membership if you give a URL or --name, or if you run it at a "
+            "terminal and have no node yet. It prompts for missing options, creates the keys and "
+            "the configuration, writes the application to a file, and submits it to each URL. In "
+            "all other cases, it only tells an existing node which federation to join and which "
+            "peers to connect to. That also works while the node is running.\n\n"
+            "To submit the application again, or to renew your certificate, run the command again. "
+            "It may need your recovery key to sign a new application. If that key is not in keys/, "
+            "name it with --recovery.",
     .example = "fedcat join https://catalogue.nimbus.example dns:seed.nimbus.example",
     .options = join_options,
     .home = FC_HOME_NEW_NODE,

@@ -435,11 +435,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_setup = {
     .name = "setup",
     .args = "[FILE]",
-    .summary = "Found a federation, with this node as its first",
-    .help = "Prompts for missing options, then creates the keys, configuration, charter and "
-            "certificate. Existing files are kept, so running it again resumes an unfinished "
-            "setup. With several governors, it writes a file for the others to sign; pass the "
-            "signed file as FILE to finish. To join an existing federation, use fedcat join.",
+    .summary = "Create a federation, with this node as its first node",
+    .help = "Prompts for missing options, then creates the keys, the configuration, the "
+            "federation's charter and this operator's certificate. Existing files are kept, so "
+            "running the command again resumes an unfinished setup.\n\n"
+            "If there are several governors, the command writes a file for the others to sign. To "
+            "finish the setup, pass the signed file as FILE.\n\n"
+            "To join an existing federation, use fedcat join.",
     .example = "fedcat setup --federation \"Example Data Space\" --name \"Nimbus Cloud SAS\" "
                "--country FR --url https://nimbus.example --address catalogue.nimbus.example",
     .options = options,

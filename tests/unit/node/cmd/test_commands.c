@@ -50,6 +50,8 @@ static void help_is_given_however_it_is_asked_for(void **state)
         {"set status x", FC_EXIT_USAGE, NULL, "unknown command \"set\""},
         {"status --jsn", FC_EXIT_USAGE, NULL, "--jsn"},
         {"manual", 0, ".SH EXIT STATUS", NULL},
+        {"manual", 0, "\\-\\-facets\\fR[=\\fILIST\\fR]\n", NULL},
+        {"manual", 0, "\n.PP\nTo join an existing federation", NULL},
         {"help filters", 0, "or 4..16\n    Example: vcpu:>=8\n", NULL},
     };
     COMMANDS_HOLD(*state, cases);
