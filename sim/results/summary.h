@@ -62,7 +62,7 @@
     X(CONVERGE_MAX_US, "converge_max_us", "us",                                                    \
       "longest time that the running nodes took to catch up after a fault ended")                  \
     X(HEAL_BYTES, "heal_bytes", "B",                                                               \
-      "bytes sent while nodes caught up after faults, excluding newer deltas")                     \
+      "bytes sent while nodes caught up after faults, excluding deltas published meanwhile")       \
     X(HEAL_MISSING, "heal_missing", "B",                                                           \
       "bytes that nodes lacked when faults ended; overlapping faults do not count them twice")     \
     X(HEAL_RATIO, "heal_ratio", "1",                                                               \
@@ -74,7 +74,7 @@
     X(RSS_BYTES, "rss_bytes", "B", "peak resident memory")                                         \
     X(RSS_PER_NODE, "rss_bytes_per_node", "B",                                                     \
       "peak resident memory divided by the number of nodes")                                       \
-    X(ROWS, "rows", "", "rows per replica at the end, mean")                                       \
+    X(ROWS, "rows", "", "rows in a running full node's database at the end: mean")                 \
     X(ROWS_GROWTH, "rows_growth", "1",                                                             \
       "`rows` at the end, divided by its value at the midpoint of the run")                        \
     X(STARTUP_US, "startup_us", "us", "start-up: time until the overlay had formed")               \
@@ -92,8 +92,8 @@
     X(NEWCOMERS_JUDGED, "newcomers_judged", "",                                                    \
       "newcomers that were observed for the whole period `bootstrap.eclipsed_after`")              \
     X(ECLIPSED, "eclipsed", "",                                                                    \
-      "newcomers that were observed for that whole period, and got no up-to-date version of an "   \
-      "honest node's feed in it")                                                                  \
+      "those of `newcomers_judged` that got no up-to-date version of an honest node's feed "       \
+      "within `bootstrap.eclipsed_after`")                                                         \
     X(ECLIPSED_SHARE, "eclipsed_share", "1", "share of `newcomers_judged` that were eclipsed")     \
     X(ECLIPSED_WITH_HONEST, "eclipsed_with_honest_peer", "",                                       \
       "eclipsed newcomers whose bootstrap list had an honest peer")                                \

@@ -61,8 +61,8 @@ const struct fc_topology_param fc_topology_params[] = {
      "square as possible", BIT(TORUS),
      FC_TOPOLOGY_COUNT, AT(rows), 1, FC_TOPOLOGY_NODES_MAX},
     {"probability", "P",
-     "In an Erdos-Renyi graph, the probability of each edge, by default 2 ln n / n. In a "
-     "Watts-Strogatz graph, the probability of rewiring each end of an edge, by default 0.1",
+     "In an Erdos-Renyi graph, the probability of each edge, by default 2 ln(n) / n for n sites. "
+     "In a Watts-Strogatz graph, the probability of rewiring each end of an edge, by default 0.1",
      BIT(ERDOS_RENYI) | BIT(WATTS_STROGATZ), FC_TOPOLOGY_SHARE, AT(probability)},
     {"edges", "M", "Exact number of edges, instead of a probability", BIT(ERDOS_RENYI),
      FC_TOPOLOGY_WIDE, AT(edges), 1, FC_TOPOLOGY_EDGES_MAX},
