@@ -32,6 +32,21 @@ for (const [question, answer] of [
   ["I forgot my password", "operate/keys.html#a-lost-or-forgotten-passphrase"],
   ["Can I run it in Docker?", "operate/docker.html"],
   ["How do I upload an Excel file?", "publish/spreadsheets.html"],
+  ["How do I make an offer visible to only some members?", "publish/restricted.html#making-an-offer-visible"],
+  ["Why was my offer rejected?", "publish/publishing.html#when-an-offer-is-rejected"],
+  ["How do I change the number of governors needed for a decision?", "govern/governing.html#changing-how-many"],
+  ["How do I page through results in the API?", "use/api.html#paging"],
+  ["How do I simulate a network partition?", "simulate/scenarios.html#simulating-a-network-partition"],
+  ["rate limit", "operate/http.html#rate-limits"],
+  ["upload my offers from an Excel file", "publish/spreadsheets.html#importing-offers"],
+  ["How do I search for an exact phrase?", "use/searching.html#search-syntax"],
+  ["Why do I see the same offer twice?", "use/searching.html#duplicates"],
+  ["How often are sources refreshed?", "publish/harvesting.html#how-often"],
+  ["How do I turn on debug logging?", "operate/monitoring.html#the-log"],
+  ["Is there a health check endpoint?", "operate/monitoring.html#health-checks"],
+  ["How do I create an API token?", "operate/http.html#creating-an-api-token"],
+  ["Why is my credential shown as unverified?", "publish/verifying.html#when-a-credential-is-shown"],
+  ["How do I simulate malicious nodes?", "simulate/scenarios.html#simulating-crashes"],
   ["kuberne", "operate/kubernetes.html"], // the reader is still typing
 ]) {
   const locations = firstHits(question).map(({ location }) => location);
