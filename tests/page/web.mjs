@@ -326,9 +326,6 @@ async function guarded() {
   ok((await page.locator("main li a").count()) > 2, "no entries of a participant without JavaScript");
   await page.goto(`${base}/federation`);
   ok((await page.locator("main dl").innerText()).includes(status.federation), "no federation without JavaScript");
-  await page.goto(`${base}/?lang=de`);
-  await follow(page.locator(".themes a", { hasText: "Gesundheit" }));
-  ok(await page.locator(".hit").count() > 0, "a theme leads nowhere without JavaScript");
   await page.goto(`${base}/check`);
   ok((await page.locator("noscript").innerText()).includes("JavaScript"), "without JavaScript it does not say what it needs");
   await context.close();
@@ -352,10 +349,22 @@ async function tongues() {
   await close();
 }
 
+
+/* The home page lists themes only while datasets outnumber machines and other services, so this
+ * must run before the parts that publish those. */
+async function themesWithoutScripts() {
+  const context = await browser.newContext({ javaScriptEnabled: false }), page = await context.newPage();
+  await page.goto(`${base}/?lang=de`);
+  const theme = await page.locator(".themes a", { hasText: "Gesundheit" }).getAttribute("href");
+  await page.goto(new URL(theme, base).href);
+  ok(await page.locator(".hit").count() > 0, "a theme leads nowhere without JavaScript");
+  await context.close();
+}
+
 /* Each part is a test of its own, with a fresh federation. tests/CMakeLists.txt reads their names. */
 const parts = {
   messages: [messages],
-  search: [below, searching, slowResponses],
+  search: [themesWithoutScripts, below, searching, slowResponses],
   buying: [buying],
   accessibility: [onPaper, inForcedColours, heard, nowhere],
   entries: [entryAndProof, offers, proofFiles, states, signatures, directions, copies],
