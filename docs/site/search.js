@@ -37,7 +37,9 @@ const SETUP = 0, READY = 1, QUERY = 2, RESULT = 3;
 
 // What a word adds to a section's score, by where it is. In the text, it adds up to 1.
 const IN_TITLE = 1.1, IN_PARENT_TITLE = 0.4, IN_LINK = 0.3, IN_BEST_PASSAGE = 0.7;
-const WHOLE_TITLE_BONUS = 0.5;
+// A heading that has only the query's words names the reader's topic, so its words count double.
+// A heading with further words is often about something else.
+const WHOLE_TITLE_BONUS = 1;
 const SYNONYM_STRENGTH = 0.7, PREFIX_STRENGTH = 0.6;
 const SATURATION = 1.2, LENGTH_PENALTY = 0.6; // BM25's k1 and b
 const SECTIONS_MAX = 100, SECTIONS_UNFOLDED = 4;
