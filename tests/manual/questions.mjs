@@ -47,6 +47,9 @@ for (const [question, answer] of [
   ["How do I create an API token?", "operate/http.html#creating-an-api-token"],
   ["Why is my credential shown as unverified?", "publish/verifying.html#when-a-credential-is-shown"],
   ["How do I simulate malicious nodes?", "simulate/scenarios.html#simulating-crashes"],
+  ["My key was stolen, what now?", "start/questions.html#what-if-a-key-is-stolen"],
+  ["I deleted an offer by mistake, can I undo it?", "start/questions.html#can-i-undo-a-deletion"],
+  ["Can I see older versions of an offer?", "start/questions.html#can-i-see-old-versions"],
   ["kuberne", "operate/kubernetes.html"], // the reader is still typing
 ]) {
   const locations = firstHits(question).map(({ location }) => location);
