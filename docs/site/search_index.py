@@ -18,6 +18,9 @@ from urllib.parse import urljoin
 HERE = Path(__file__).resolve().parent
 LUNR = resources.files("mkdocs") / "contrib/search/templates/search/lunr.js"
 
+GLOSSARY_PAGE = "start/index.html"
+GLOSSARY = f"{GLOSSARY_PAGE}#glossary"
+
 # The first prefix of a section's location that fits gives the factor for its score.
 WEIGHTS = [
     ("source/index", 0.8),  # the README
@@ -30,7 +33,7 @@ WEIGHTS = [
     ("operate/upgrading.html#upgrading", 1.0),
     ("operate/upgrading.html#rolling", 1.0),
     ("operate/upgrading.html#", 0.65),  # each of the other sections concerns one earlier release
-    ("start/index.html#glossary", 0.9),
+    (GLOSSARY, 0.9),
     ("start/index", 0.5),  # the table of contents names every topic, and explains none
     ("index", 0.5),
     ("start/", 1.1),
@@ -38,6 +41,7 @@ WEIGHTS = [
 ]
 
 STAGED_HEADING = re.compile(r"^(#+) (.*) \{#(.*)\}$", re.MULTILINE)
+GLOSSARY_ROW = re.compile(r"<td>(.*?)</td>\s*<td>(.*?)</td>", re.DOTALL)
 LINK = re.compile(r'<a href="([^"]*)">(.*?)</a>', re.DOTALL)
 
 
@@ -80,6 +84,20 @@ def sections(url: str, page: str, links: dict[str, list[str]]) -> Iterator[dict[
         }
 
 
+def glossary_terms(page: str) -> Iterator[dict[str, object]]:
+    """Yields each row of the glossary as a section, so that "What is a feed?" finds its term."""
+    table = page.partition("{#glossary}")[2]
+    for term, meaning in GLOSSARY_ROW.findall(table):
+        yield {
+            "location": GLOSSARY,
+            "title": plain_text(term),
+            "parents": ["Glossary"],
+            "linkTexts": [],
+            "passages": [plain_text(meaning)],
+            "weight": dict(WEIGHTS)[GLOSSARY],
+        }
+
+
 def word_lists(name: str) -> list[list[str]]:
     """Returns the words on each line of a file, without its comments."""
     lines = (HERE / name).read_text(encoding="utf-8").splitlines()
@@ -95,6 +113,7 @@ def main() -> None:
     index_file = site / "search/search_index.json"
     index = json.loads(index_file.read_text(encoding="utf-8"))
     index["docs"] = [item for url, page in pages.items() for item in sections(url, page, links)]
+    index["docs"] += glossary_terms(pages[GLOSSARY_PAGE])
     index["config"]["synonyms"] = word_lists("synonyms.txt")
     index["config"]["stopWords"] = [word for line in word_lists("stop_words.txt") for word in line]
     index_file.write_text(json.dumps(index), encoding="utf-8")

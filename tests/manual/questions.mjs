@@ -50,6 +50,8 @@ for (const [question, answer] of [
   ["My key was stolen, what now?", "start/questions.html#what-if-a-key-is-stolen"],
   ["I deleted an offer by mistake, can I undo it?", "start/questions.html#can-i-undo-a-deletion"],
   ["Can I see older versions of an offer?", "start/questions.html#can-i-see-old-versions"],
+  ["What is a feed?", "start/index.html#glossary"],
+  ["What do the exit codes mean?", "reference/commands-and-settings.html#exit-status"],
   ["kuberne", "operate/kubernetes.html"], // the reader is still typing
 ]) {
   const locations = firstHits(question).map(({ location }) => location);
