@@ -7,6 +7,7 @@ With FEDCAT_GOLDEN_WRITE=1, it writes the page. The page is the output of `fedca
 from roff to Markdown.
 """
 import difflib
+import functools
 import os
 import re
 import subprocess
@@ -16,6 +17,9 @@ from pathlib import Path
 
 PAGE = Path(__file__).resolve().parents[2] / "docs/reference/commands.md"
 WIDTH = 120
+OPTION = r"--[a-z][a-z-]*"
+SUBCOMMANDS = ["key export", "node add", "source maps", "source run", "set-status active",
+               "help filters"]
 INTRODUCTION = """\
 # Commands
 
@@ -30,6 +34,13 @@ def fedcat(*arguments):
                           encoding="utf-8").stdout
 
 
+@functools.cache
+def command_pattern():
+    """Matches a command that the help mentions, with its options and its arguments in capitals."""
+    names = re.findall(r'^\.SS "fedcat ([a-z-]+)', plain(fedcat("manual")), re.MULTILINE)
+    return rf"fedcat (?:{'|'.join(SUBCOMMANDS + names)})(?![\w-])(?: [A-Z]{{3,}}\b| {OPTION})*"
+
+
 def plain(roff):
     """Removes the font changes and the escapes."""
     escapes = {"-": "-", "e": "\\", "&": ""}
@@ -37,14 +48,15 @@ def plain(roff):
 
 
 def markdown(text):
-    """Sets options as code, and escapes what Markdown would take for markup."""
+    """Sets commands and options as code, and escapes what Markdown would take for markup."""
     def convert(match):
-        code, option, special = match.groups()
-        if option:
-            return f"`{option}`"
+        code, typed, special = match.groups()
+        if typed:
+            return f"`{typed}`"
         return code or f"\\{special}"
 
-    return re.sub(r"(`[^`]*`)|(?<![\w-])(--[a-z][a-z-]*)|([*<\\])", convert, text)
+    return re.sub(rf"(`[^`]*`)|(?<![\w-])({command_pattern()}|{OPTION})|([*<\\])",
+                  convert, text)
 
 
 def paragraph(text):
