@@ -29,7 +29,9 @@ struct fc_admission {
 #define FC_ADMISSION_OPTIONS \
     {"days", 0, "N", "Validity of the certificate in days (default: 1095)", \
      FC_NUMBER(terms.days, FC_ADMISSION_DAYS_MAX), .min = 1}, \
-    {"quota-entries", 0, "N", "Maximum number of entries (default: unchanged, or the charter's)", \
+    {"quota-entries", 0, "N", \
+     "Maximum number of entries (default: the participant's current quota if it has one, and " \
+     "otherwise the charter's)", \
      FC_NUMBER(terms.entries, FC_NUMBER_MAX)}, \
     {"quota-bytes", 0, "N", "Maximum size of all documents (default: as for --quota-entries)", \
      FC_SIZE(terms.bytes, FC_NUMBER_MAX)}, \

@@ -33,8 +33,8 @@ static const struct fc_option options[] = {
      FC_TEXT(records)},
     {"current", 0, NULL, "Check the keys against this node's records", FC_FLAG(current)},
     {"witness", 'w', "WHO",
-     "Demand a receipt from this member: its id, or with --records or --current also its name (may "
-     "be repeated)",
+     "Require a receipt from the member with this id. With --records or --current, you can give "
+     "its name instead (may be repeated)",
      FC_TEXTS(witnesses, witness_count)},
     {"active", 0, "KEY",
      "Fail unless the proof shows that this entry is present, active and not taken down",

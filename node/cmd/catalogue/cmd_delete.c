@@ -21,7 +21,7 @@ struct input {
 
 static const struct fc_option delete_options[] = {
     FC_PUBLISHER_OPTIONS,
-    {"force", 0, NULL, "Also delete the entry of a group or a reading key", FC_FLAG(force)},
+    {"force", 0, NULL, "Delete an entry even if it holds a group or a reading key", FC_FLAG(force)},
     FC_ARGUMENTS(keys, key_count, "missing argument: the keys of the entries"),
     {0}};
 
@@ -207,8 +207,8 @@ const struct fc_command fc_command_delete = {
     .name = "delete",
     .args = "KEY...",
     .summary = "Delete your entries on every node",
-    .help = "The deletion is signed and replicated like any other change. The content cannot be "
-            "guessed from what nodes keep of a deleted entry.",
+    .help = "The deletion is signed and replicated like any other change. Nodes keep a marker in "
+            "place of the deleted entry, which does not reveal its content.",
     .example = "fedcat delete https://offers.cloud.example/compute-1",
     .options = delete_options,
     .input = &(struct input){.status_name = NULL},

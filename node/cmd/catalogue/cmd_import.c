@@ -65,25 +65,27 @@ static const struct fc_option options[] = {
      "Input format; other choices are iso19139, datacite, oai_dc, ogc-records, ckan, datajson, "
      "croissant, html or sheet (default: detected from the file's name or content)",
      FC_TEXT(format)},
-    {"base", 0, "IRI", "Base for relative IRIs in the input, and for the IDs in a spreadsheet or price list",
+    {"base", 0, "IRI",
+     "Base for relative IRIs in the input, and for the IDs in a spreadsheet or price list",
      FC_TEXT(base)},
     {"prefix", 0, "IRI",
-     "Only keys with this prefix belong to this catalogue; use it to import several into one feed",
+     "Only keys with this prefix belong to this catalogue; use it to import several catalogues "
+     "into one feed",
      FC_TEXT(prefix)},
     {"keep", 0, NULL, "Keep entries that are no longer in the catalogue", FC_FLAG(keep)},
     {"max-delete", 0, "N|N%",
-     "Allow this many deletions, and abort if there are more. They may include entries of "
-     "other catalogues, unless --prefix excludes those (default: 10% or 10 of this catalogue's "
-     "entries, but never all)",
+     "Allow this many deletions, and abort if there are more. They may include entries of other "
+     "catalogues, unless --prefix excludes those (default: 10 entries or 10% of this catalogue, "
+     "whichever is more, but never all of it)",
      FC_TEXT(limit)},
     {"strict", 0, NULL,
      "Reject the catalogue if any value would have to be repaired or omitted, or any entry does "
-     "not conform to the federation's rules; hold offers with suspicious prices",
+     "not conform to the federation's rules. Also hold back offers with suspicious prices",
      FC_FLAG(strict)},
     {"dry-run", 0, NULL, "Only show what would be done", FC_FLAG(dry_run)},
     {"force", 0, NULL,
      "Import the rows of an exported spreadsheet even if their offers were changed or deleted "
-     "after the export; or replace another price list's entries",
+     "after the export. Also allow a price list to replace the entries of another price list",
      FC_FLAG(sheet.force)},
     {"template", 0, NULL, "Write an empty spreadsheet to FILE (.csv or .xlsx) instead of importing",
      FC_FLAG(template)},
@@ -524,9 +526,10 @@ const struct fc_command fc_command_import = {
             "spreadsheets and converted formats, that happens only if you give --max-delete. If "
             "pages of the catalogue are missing, nothing is deleted. With --for, only the entries "
             "of that group are compared and deleted.\n\n"
-            "Entries that came from other catalogues or sources are listed and kept, unless "
-            "--prefix or --max-delete covers them. Entries that were published in other ways are "
-            "left alone.",
+            "Entries that came from other catalogues or sources are listed and kept. If you give "
+            "--max-delete, they are deleted too. If you give --prefix, exactly the imported "
+            "entries with that prefix count as this catalogue's. Entries that were published in "
+            "other ways are left alone.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
     .options = options,
     .check = check,

@@ -30,7 +30,7 @@ static const struct fc_option prepare_options[] = {
     {"out", 'o', "FILE", "Write the prepared delta to this file", FC_TEXT(out)},
     {"delete", 'd', "KEY", "Delete this entry (may be repeated)", FC_TEXTS(deletes, delete_count)},
     {"ndjson", 'n', NULL, "Read every file as one document per line", FC_FLAG(ndjson)},
-    {"public", 0, NULL, "Publish to everyone, even offers that may be restricted now",
+    {"public", 0, NULL, "Make the offers public, even those that may currently be restricted",
      FC_FLAG(is_public)},
     FC_ARGUMENTS(paths, path_count, NULL),
     {0}};

@@ -58,13 +58,15 @@ static const struct fc_option options[] = {
     {"exact", 'e', NULL, "Match only entries with all the words, as typed or inflected",
      FC_FLAG(exact)},
     {"interpret", 0, "no",
-     "Read a sentence as filters, which is the default at a terminal; with =no, search for its words",
+     "Read a sentence as filters, which is the default at a terminal; with =no, search for its "
+     "words",
      FC_TEXT(interpret), .flags = OPTION_ARG_OPTIONAL},
     {"supporting", 0, NULL,
      "Also list register rows, labels and addresses, which are left out at a terminal",
      FC_FLAG(supporting)},
     {"without", 'w', "WORD",
-     "Do not search for this word from the \"also for\" line (may be repeated)",
+     "Do not search for this word, which fedcat has added to your query and shown after \"also "
+     "for\" (may be repeated)",
      FC_TEXTS(declined, declined_count)},
     {"next", 'x', "CURSOR",
      "Show the next page; the cursor is on the last line of the previous one", FC_TEXT(cursor)},

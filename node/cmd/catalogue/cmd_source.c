@@ -76,14 +76,16 @@ static const struct fc_option options[] = {
      "With add: publish only what is visible without the token or password, and nothing to a group",
      FC_FLAG(not_public)},
     {"max-delete", 0, "N|N%",
-     "With run: allow deleting this many entries that the source no longer has (default: 10% or 10 "
-     "entries, but never all)",
+     "With run: allow deleting this many entries that the source no longer has (default: 10 "
+     "entries or 10%, whichever is more, but never all of them)",
      FC_TEXT(max_delete)},
     {"anew", 0, NULL, "With run: fetch everything, even if it has not changed", FC_FLAG(anew)},
     {"take-over", 0, NULL,
      "With run: replace entries that were published by hand under the source's keys",
      FC_FLAG(take_over)},
-    {"force", 0, NULL, "With run: accept suspicious prices, and a price list's newly empty columns",
+    {"force", 0, NULL,
+     "With run: accept a price list even if it has suspicious prices, or columns that have become "
+     "empty",
      FC_FLAG(force)},
     {"scheduled", 0, NULL, "With run: do not repeat the warnings of an unchanged source",
      FC_FLAG(scheduled)},

@@ -117,7 +117,7 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *p
 const struct fc_command fc_command_violations = {
     .name = "violations",
     .args = "[PARTICIPANT]",
-    .summary = "Show which of the federation's rules entries break",
+    .summary = "Show how entries break the federation's rules",
     .help = "Reports on the entries of a participant or of a source. PARTICIPANT is an id, an id "
             "prefix or a name, and the default is this node's operator.\n\n"
             "The most frequent violations come first, followed by the warnings. Each is shown with "

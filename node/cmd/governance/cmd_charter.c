@@ -36,7 +36,8 @@ static const struct fc_option options[] = {
     {"admit", 0, "N", "With rotate: signatures required to admit, revoke and take down",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},
     {"abandon", 0, "HASH",
-     "Sign although this key has signed the draft HASH, because no copy of that draft is left",
+     "Sign although this key has already signed another draft, HASH. Use this only if no copy of "
+     "that draft is left",
      FC_TEXT(common.abandon)},
     {"allow-lapse", 0, NULL,
      "Sign a draft although it undoes decisions, which must then be signed again",

@@ -73,14 +73,14 @@ static const struct fc_option options[] = {
      FC_TEXTS(kinds, kind_count)},
     {"as", 0, "shapes|vocabulary|context", "What the files are (default: detected)", FC_TEXT(role)},
     {"url", 0, "URL",
-     "The URL by which documents or owl:imports refer to the file; for a mirror, that of the "
+     "The URL by which documents or owl:imports refer to the file. With mirror add: the URL of the "
      "register",
      FC_TEXT(edit.url)},
     {"remove", 0, "NAME", "Also remove this file (may be repeated)",
      FC_TEXTS(removals, edit.removal_count)},
     {"name", 0, "NAME",
-     "The name of the issuer (default for a participant: its certified name) or the mirrored "
-     "register",
+     "The name of the issuer or of the mirrored register (default for a participant: the name in "
+     "its certificate)",
      FC_TEXT(issuer.name)},
     {"scheme", 0, "CODE",
      "A scheme that the issuer or mirror may attest, such as gaia-x-l2 or secnumcloud (may be "
@@ -91,7 +91,8 @@ static const struct fc_option options[] = {
      "The issuer's public keys: its DID document, a JWK, a JWK set, or PEM (may be repeated)",
      FC_TEXTS(issuer.key_files, issuer.key_file_count)},
     {"max-age", 0, "TIME",
-     "For how long after a check a mirror counts, in whole days (default: 14d)",
+     "How long a mirror stays valid after its member last read the register, in whole days "
+     "(default: 14d)",
      FC_DURATION(member.max_age_ms)},
     {"number", 0, "KIND:NUMBER",
      "A member's company number: vat, lei, siren or uei (may be repeated)",
@@ -101,8 +102,8 @@ static const struct fc_option options[] = {
     {"did", 0, "DID", "A member's DID, such as one on a wallet's host (may be repeated)",
      FC_TEXTS(member.dids, member.did_count)},
     {"amend", 0, "FILE",
-     "Start from the proposal in this record file, or the one with this hash, not from the "
-     "rules in force",
+     "Build on an earlier proposal instead of the rules in force. Give the proposal's file or its "
+     "hash",
      FC_TEXT(edit.amend)},
     {"fresh", 0, NULL, "Start from an empty rule set or list", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},

@@ -59,12 +59,12 @@ static enum fc_exit show_clock(struct fc_cli *cli, struct fc_client *client, voi
 const struct fc_command fc_command_clock = {
     .name = "clock",
     .summary = "Compare this machine's time with that of its peers, or confirm it",
-    .help = "A node signs some things by itself, such as heartbeats. After a start or a jump of "
-            "its clock, it suspends that signing until other operators' nodes have confirmed that "
-            "its time is right and that its own feeds are up to date.\n\n"
+    .help = "A node signs some things by itself, such as heartbeats. After it starts, or after its "
+            "clock jumps, it suspends that signing until other operators' nodes have confirmed "
+            "that its time is right and that its own feeds are up to date.\n\n"
             "Use --confirm if no other node can be reached, or if the other nodes' clocks are "
-            "wrong. Your confirmation lasts until the clock jumps, or until the node is stopped "
-            "for five minutes.\n\n"
+            "wrong. Your confirmation lasts until the clock jumps, or until the node has been "
+            "stopped for five minutes.\n\n"
             "Do not use --confirm after a rollback to a disk snapshot. The node could then sign a "
             "second version with a number that it has already used, which forks its feed.",
     .example = "fedcat clock --confirm",

@@ -16,8 +16,8 @@ struct input {
 
 static const struct fc_option options[] = {
     {"scheduled", 0, NULL,
-     "Run as the node's schedule does: keep stores that were set aside less than half of "
-     "erase_within ago",
+     "Keep old stores that were set aside recently, as the automatic erasure does. Recently means "
+     "within half the time set by erase_within",
      FC_FLAG(scheduled)},
     {0}};
 

@@ -20,8 +20,8 @@ static const struct fc_option options[] = {
      "The participant (id, id prefix or name); without it, revoke removes all of the user's grants",
      FC_TEXT(participant)},
     {"role", 0, "ROLE",
-     "publisher, reader (of restricted offers) or admin (manages colleagues in the browser); by "
-     "default add grants publisher, and list and revoke cover all",
+     "publisher, reader (of restricted offers) or admin (manages colleagues in the browser). "
+     "Without this option, add grants the role of publisher, and list and revoke cover all roles",
      FC_TEXT(role)},
     {"read", 0, NULL, "With add: also grant the role of reader", FC_FLAG(read)},
     FC_ARGUMENT(verb, NULL),

@@ -65,8 +65,8 @@ static const struct fc_option options[] = {
      "is a node's directory or a backup from their old federation",
      FC_TEXT(continuing)},
     {"decline", 0, "REASON",
-     "Decline the items of --only or --hash instead; the applicant and the other governors can "
-     "read the reason",
+     "Decline the items that --only or --hash selects, instead of signing them. The applicant and "
+     "the other governors can read the reason",
      FC_TEXT(decline)},
     {"drop", 0, "ID", "Discard this item on this node only, and sign nothing (may be repeated)",
      FC_TEXTS(drop, drop_count)},
@@ -82,8 +82,8 @@ static const struct fc_option options[] = {
      "directory)",
      FC_TEXT(common.out)},
     {"send", 's', "URL",
-     "Send the signed records to the node at this URL now; its governors find those that need more "
-     "signatures with fedcat review (may be repeated, or several URLs)",
+     "Send the signed records to the node at this URL now. Governors who run fedcat review there "
+     "see the records that need more signatures (may be repeated, or list several URLs)",
      FC_TEXTS(send_urls, send_count)},
     FC_ADMISSION_OPTIONS,
     FC_ARGUMENTS(paths, path_count, NULL),

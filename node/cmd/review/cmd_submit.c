@@ -26,7 +26,8 @@ static const struct fc_option options[] = {
      "governance",
      FC_FLAG(allow_rival)},
     {"to", 0, "URL",
-     "Instead of files, send this home's signed versions to the hub at this URL (may be repeated)",
+     "Send the changes that were signed on this machine to the hub at this URL, instead of "
+     "submitting files (may be repeated)",
      FC_TEXTS(urls, url_count)},
     FC_ARGUMENTS(paths, count, NULL),
     {0}};

@@ -3,8 +3,8 @@
 
 static const struct fc_option common_options[] = {
     {"home", 0, "DIR",
-     "The node's directory (default: $FEDCAT_HOME, else ~/.local/share/fedcat; for the user fedcat "
-     "/var/lib/fedcat)",
+     "The node's directory (default: $FEDCAT_HOME if it is set, /var/lib/fedcat for the system "
+     "user fedcat, and otherwise ~/.local/share/fedcat)",
      FC_OPTION_TEXT, offsetof(struct fc_cli, directory), .group = 90},
     {"json", 0, NULL, "Print JSON", FC_OPTION_FLAG, offsetof(struct fc_cli, json), .group = 90},
     {"quiet", 'q', NULL, "Suppress notes and progress", FC_OPTION_FLAG,

@@ -31,7 +31,8 @@ static const struct fc_option options[] = {
      FC_TEXT(participant)},
     {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)},
     {"format", 'f', "ndjson|dcat-turtle|dcat-jsonld|csv|xlsx",
-     "Output format (default: csv or xlsx if the output file is named so, else ndjson)",
+     "Output format (default: csv or xlsx if the output file has that extension, and otherwise "
+     "ndjson)",
      FC_TEXT(format)},
     {"base", 0, "URL",
      "With DCAT: URL of this node's API, the base of the catalogue's and records' IRIs",
@@ -46,8 +47,8 @@ static const struct fc_option options[] = {
      "Export a participant's own restricted offers instead, decrypted, for fedcat publish --for",
      FC_FLAG(restricted)},
     {"as", 0, "NAME",
-     "With --restricted: this participant, or that of keys/feed-NAME.key (default: the node's "
-     "operator)",
+     "With --restricted: export the offers of the participant NAME, or of the owner of "
+     "keys/feed-NAME.key (default: the node's operator)",
      FC_TEXT(as)},
     {0}};
 

@@ -24,8 +24,8 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"all", 0, NULL, "With confirm: for every participant on this node that waits for it",
-     FC_FLAG(all)},
+    {"all", 0, NULL,
+     "With confirm: resume restricted publishing for every participant on this node", FC_FLAG(all)},
     {"reading-key", 0, "KEY",
      "With confirm MEMBER: its reading key, obtained from the member through another channel",
      FC_TEXT(reading_key)},

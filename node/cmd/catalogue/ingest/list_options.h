@@ -21,7 +21,8 @@ struct fc_list_options {
     FC_LIST_MAP_OPTION,                                                                            \
     {"service", 0, "KEY", "The published service that the price list's machine sizes belong to",    \
      FC_TEXT(list.service)},                                                                       \
-    {"max-age", 0, "TIME", "When a price list counts as stale, in whole days (default: 7d)",       \
+    {"max-age", 0, "TIME",                                                                         \
+     "The age at which a price list counts as stale, in whole days (default: 7d)",                 \
      FC_DURATION(list.max_age_ms)}
 /* clang-format on */
 

@@ -29,7 +29,8 @@ struct fc_publisher_options {
 /* clang-format off */
 #define FC_PUBLISHER_OPTIONS                                                                       \
     {"as", 0, "NAME",                                                                              \
-     "Sign for this participant, or with keys/feed-NAME.key (default: the node's operator)",       \
+     "Sign for the participant NAME, or with the key file keys/feed-NAME.key (default: the "       \
+     "node's operator)",                                                                           \
      FC_TEXT(key.as), .group = 10},                                                                \
     {"key", 0, "FILE", "Sign with this key file; its counter file must be in the same folder",     \
      FC_TEXT(key.key_file), .group = 10}
@@ -61,7 +62,7 @@ FC_MUST_USE enum fc_err fc_publisher_connect(struct fc_cli *cli,
 #define FC_AUDIENCE_OPTIONS                                                                        \
     {"for", 0, "GROUP", "Encrypt the offers for this group; \"members\" is all current members",   \
      FC_TEXT_ONCE(audience.group)},                                                                \
-    {"public", 0, NULL, "Publish to everyone, even offers that are restricted now",                \
+    {"public", 0, NULL, "Make the offers public, even those that are currently restricted",        \
      FC_FLAG(audience.is_public)}
 
 /* clang-format on */

@@ -219,16 +219,17 @@ const struct fc_command fc_command_register = {
     .name = "register",
     .args = "import SHEET | withdraw KEY... | accept KEY... | list",
     .summary = "Publish a register of the certificates that others hold",
-    .help = "A SHEET is a CSV, XLSX or ODS file with the columns holder, scheme and status. It may "
-            "also have the columns service, offers, valid from, valid until, scope, number, url, "
-            "company number and website.\n\n"
-            "A holder is a participant's name, id, id prefix, URL or DID. If the row has a company "
-            "number or a website, the holder need not have joined the federation yet.\n\n"
-            "Each row becomes a public entry. It counts as an attestation once the governors have "
-            "named you as an issuer for its scheme. A row that is missing from a later sheet is "
-            "kept until you withdraw it, unless you import that sheet with --complete.\n\n"
-            "`list` marks the offers that were edited after you listed them. `accept` takes the "
-            "keys of rows or offers, and makes the rows cover those offers as they are now.",
+    .help =
+        "A SHEET is a CSV, XLSX or ODS file with the columns holder, scheme and status. It may "
+        "also have the columns service, offers, valid from, valid until, scope, number, url, "
+        "company number and website.\n\n"
+        "A holder is a participant's name, id, id prefix, URL or DID. If the row has a company "
+        "number or a website, the holder need not have joined the federation yet.\n\n"
+        "Each row becomes a public entry. It counts as an attestation once the governors have "
+        "named you as an issuer for its scheme. A row that is missing from a later sheet is kept "
+        "until you withdraw it, unless you import that sheet with --complete.\n\n"
+        "`list` marks the offers that were edited after you added them to the register. `accept` "
+        "takes the keys of rows or offers, and makes the rows cover those offers as they are now.",
     .example = "fedcat register import qualified.xlsx --scheme secnumcloud",
     .options = options,
     .check = check,

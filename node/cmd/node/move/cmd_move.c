@@ -24,12 +24,13 @@ static const struct fc_option options[] = {
      "repeated)",
      FC_TEXTS(key_places, key_place_count)},
     {"new-audience", 0, NULL,
-     "Also copy offers and sources that are restricted to all members, and the entries of a "
-     "private federation, although other members will then read them",
+     "Also copy what was meant only for the old federation's members, although the new "
+     "federation's members can then read it. This covers offers and sources that are restricted to "
+     "all members, and the entries of a private federation",
      FC_FLAG(accepts_new_audience)},
     {"participant", 'p', "WHO",
-     "Copy this old participant's entries to a member that has joined under a new id, if its "
-     "recovery key is lost",
+     "For a participant that has lost its recovery key and joined under a new id: copy the entries "
+     "of its old id, WHO, to the new one",
      FC_TEXT(participant)},
     {"as", 0, "NAME",
      "With --participant: the new member, or the name of its key (default: the node's operator)",
@@ -176,14 +177,15 @@ const struct fc_command fc_command_move = {
     .name = "move",
     .args = "ADDRESS...",
     .summary = "Leave for another federation, with the same id and entries",
-    .help = "An ADDRESS says where to find the new federation, as in fedcat join.\n\n"
-            "Moving takes two runs. The first creates the new node's directory, applies for each "
-            "participant whose recovery key you give, and says what will and will not move. Run "
-            "the command again after the new governors have admitted you. It then copies your "
-            "entries with their statuses, your groups, your restricted offers and your sources.\n\n"
-            "You can interrupt the command and repeat it, because it never copies anything twice. "
-            "The exit status is 3 if some entries are still waiting to be copied, or cannot be "
-            "copied.",
+    .help =
+        "An ADDRESS says where to find the new federation, as in fedcat join.\n\n"
+        "Moving takes two runs. The first run creates the new node's directory, and submits an "
+        "application for each participant whose recovery key you give. It also says what will and "
+        "will not move. Run the command again after the new governors have admitted you. It then "
+        "copies your entries with their statuses, your groups, your restricted offers and your "
+        "sources.\n\n"
+        "You can interrupt the command and repeat it, because it never copies anything twice. The "
+        "exit status is 3 if some entries are still waiting to be copied, or cannot be copied.",
     .example = "fedcat move https://node.new.example --from /var/lib/fedcat --home "
                "/var/lib/fedcat-new --recovery /media/safe/keys",
     .options = options,

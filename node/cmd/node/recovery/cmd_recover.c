@@ -35,7 +35,8 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"recovery", 0, "KEY", "The recovery key: a file, a folder that has it, or a name in keys/", FC_TEXT(recovery)},
+    {"recovery", 0, "KEY", "The recovery key: a file, a folder that has it, or a name in keys/",
+     FC_TEXT(recovery)},
     {"name", 'n', "NAME",
      "Name of the new feed key in keys/ (default: that of the key it replaces)", FC_TEXT(name)},
     {"feed", 0, "FILE", "Use this feed key instead of creating one", FC_TEXT(feed)},
@@ -43,7 +44,7 @@ static const struct fc_option options[] = {
     {"stolen", 0, NULL, "The old key was stolen: also withdraw the reading key, and replace it",
      FC_FLAG(stolen)},
     {"out", 'o', "FILE", "Also write the certificate to this file", FC_TEXT(out)},
-    {"via", 0, "URL", "Also submit the recovery at this member's page (may be repeated)",
+    {"via", 0, "URL", "Also submit the recovery to the member's node at this URL (may be repeated)",
      FC_TEXTS(via, via_count)},
     {"wait", 0, "DURATION",
      "Exit with status 3 unless a peer confirms the recovery within this time",
@@ -630,9 +631,9 @@ const struct fc_command fc_command_recover = {
             "counter. Also use it if the key has signed two heads with the same version, or a head "
             "that is dated in the future.\n\n"
             "The new key replaces the old one in keys/, and the old key can publish nothing more. "
-            "The entries on this node and the participant's nodes are kept. Changes that only "
-            "other nodes hold are lost. If the node is running, the command lists those changes "
-            "first, and at a terminal it asks before it goes on.\n\n"
+            "The participant keeps its nodes, and the entries that this node holds. Changes that "
+            "only other nodes hold are lost. If the node is running, the command lists those "
+            "changes first, and at a terminal it asks before it goes on.\n\n"
             "If no other node confirms that it has received the recovery, the command exits with "
             "status 3. It then writes the recovery to a file, for you to pass to another operator.",
     .example = "fedcat recover \"Nimbus Cloud SAS\" --recovery operator",

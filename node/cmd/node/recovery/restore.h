@@ -19,7 +19,8 @@ struct fc_restore {
 /* For a `struct input` that has the member `struct fc_restore restore`. */
 /* clang-format off */
 #define FC_RESTORE_OPTIONS \
-    {"via", 0, "URL", "Announce the new node at this member's page (may be repeated)", \
+    {"via", 0, "URL", \
+     "Announce the new node through the member's node at this URL (may be repeated)", \
      FC_TEXTS(restore.via, restore.via_count)}, \
     {"token-file", 0, "FILE", "In a private federation: a reader's token for the node of --via", \
      FC_TEXT(restore.token_file)}, \
