@@ -64,7 +64,8 @@
     X(HEAL_BYTES, "heal_bytes", "B",                                                               \
       "bytes sent while nodes caught up after faults, excluding deltas published meanwhile")       \
     X(HEAL_MISSING, "heal_missing", "B",                                                           \
-      "bytes that nodes lacked when faults ended; overlapping faults do not count them twice")     \
+      "bytes that nodes lacked when faults ended; bytes that were missing after several "          \
+      "overlapping faults count once")                                                             \
     X(HEAL_RATIO, "heal_ratio", "1",                                                               \
       "heal_bytes / heal_missing, if the nodes converged after every fault")                       \
     X(EVENTS, "events", "", "simulation events")                                                   \
@@ -92,8 +93,8 @@
     X(NEWCOMERS_JUDGED, "newcomers_judged", "",                                                    \
       "newcomers that were observed for the whole period `bootstrap.eclipsed_after`")              \
     X(ECLIPSED, "eclipsed", "",                                                                    \
-      "those of `newcomers_judged` that got no up-to-date version of an honest node's feed "       \
-      "within `bootstrap.eclipsed_after`")                                                         \
+      "how many of `newcomers_judged` got no up-to-date version of an honest node's feed within "  \
+      "`bootstrap.eclipsed_after`")                                                                \
     X(ECLIPSED_SHARE, "eclipsed_share", "1", "share of `newcomers_judged` that were eclipsed")     \
     X(ECLIPSED_WITH_HONEST, "eclipsed_with_honest_peer", "",                                       \
       "eclipsed newcomers whose bootstrap list had an honest peer")                                \

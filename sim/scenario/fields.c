@@ -95,8 +95,8 @@ static const struct fc_field file_fields[] = {
      AT(fc_scenario, small),
      .kind = FC_FIELD_TEXTS,
      .max = FC_SCENARIO_SMALL_MAX,
-     .help = "The settings that --small applies to cut the run to a few seconds, each written as "
-             "for --set"},
+     .help = "Settings that shorten the run to a few seconds when you give --small. Write each one "
+             "as for --set"},
 };
 
 #define FEDERATION fc_federation_spec
@@ -112,8 +112,8 @@ static const struct fc_field federation_fields[] = {
              "sites and the placement"},
     {.name = "kind",
      WORDS(FEDERATION, kind) = node_words,
-     .help = "A full node runs the whole protocol and stores the catalogue. A light node runs "
-             "only the membership and broadcast protocols, which allows runs of 100,000 nodes"},
+     .help = "A full node runs the whole protocol and stores the catalogue. A light node runs only "
+             "the membership and broadcast protocols, and so takes less time and memory"},
     {.name = "store",
      WORDS(FEDERATION, store) = store_words,
      .help = "Where full nodes store their data. lmdb stores it on disk, and works for up to 500 "
@@ -179,13 +179,13 @@ static const struct fc_field federation_fields[] = {
      .min = 1,
      .max = 10000000,
      .preset = 1,
-     .help = "Speeds up the calendar that dates and heartbeats follow. At 52560, a year passes "
-             "in ten simulated minutes"},
+     .help = "How many times faster than simulated time the calendar runs. Dates and heartbeats "
+             "follow the calendar. At 52560, a year passes in ten simulated minutes"},
     {.name = "batch",
      TIME(FEDERATION, batch_us),
      .max = SECOND_US,
-     .help = "Full nodes collect messages for up to this long and apply them in one transaction, "
-             "as a daemon does; 0: one at a time"},
+     .help = "How long a full node may collect messages before it applies them in one transaction, "
+             "as a real node does. With 0, it applies each message separately"},
     {.name = "entries",
      COUNT(FEDERATION, entries),
      .max = FC_SCENARIO_ENTRIES_MAX,
@@ -441,8 +441,8 @@ static const struct fc_field workload_fields[] = {
     {.name = "in_turn",
      AT(WORKLOAD, in_turn),
      .kind = FC_FIELD_FLAG,
-     .help =
-         "The feeds publish in turn instead of at random, so each builds its broadcast tree early"},
+     .help = "Whether the feeds take turns to publish, so that each builds its broadcast tree "
+             "early. Otherwise a feed is chosen at random"},
     {.name = "count",
      COUNT(WORKLOAD, count),
      .min = 1,
@@ -489,7 +489,8 @@ static const struct fc_field workload_fields[] = {
      SHARE(WORKLOAD, delete_ppm),
      .max = ALL_PPM,
      .help = "Share of operations that delete an entry"},
-    {.name = "class", LABEL(WORKLOAD, class_name), 
+    {.name = "class",
+     LABEL(WORKLOAD, class_name),
      .help = "Publish only at nodes of this class. If the class has `count: 0`, the nodes that "
              "join it later publish"},
 };
@@ -516,7 +517,7 @@ static const struct fc_field fault_fields[] = {
      .word = "good",
      .word_value = 0,
      .of = GOES_WITH(FC_WITH_FOR),
-     .help = "How long the fault lasts. 'good' means for good: until the end of the run"},
+     .help = "How long the fault lasts. With 'good', it lasts until the end of the run"},
     {.name = "share",
      AT(FAULT, pick),
      .kind = FC_FIELD_SHARE_OF,
@@ -742,7 +743,8 @@ static const struct fc_field dishonest_fields[] = {
      AT(DISHONEST, stalls),
      .kind = FC_FIELD_FLAG,
      .of = WITHHOLD_ONLY,
-     .help = "Tell peers of the withheld changes, but leave requests for entries unanswered"},
+     .help =
+         "Tell peers of the withheld changes, but do not answer their requests for the entries"},
 };
 
 #define BOOTSTRAP fc_bootstrap_spec
