@@ -207,8 +207,9 @@ const struct fc_command fc_command_delete = {
     .name = "delete",
     .args = "KEY...",
     .summary = "Delete your entries on every node",
-    .help = "The deletion is signed and replicated like any other change. Nodes keep a marker in "
-            "place of the deleted entry, which does not reveal its content.",
+    .help = "The deletion is signed and replicated like any other change. For a while, nodes keep "
+            "the deleted entry's key, its size and a salted hash. The content cannot be guessed "
+            "from these.",
     .example = "fedcat delete https://offers.cloud.example/compute-1",
     .options = delete_options,
     .input = &(struct input){.status_name = NULL},
