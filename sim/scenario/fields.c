@@ -205,8 +205,8 @@ static const char *const class_place_words[] = {"site",   "country",   "even",
                                                 "random", "placement", NULL};
 static const char *const place_meanings[] = {
     "Nodes go to the sites in turn, in the topology's order",
-    "Nodes go to the countries in turn. Within a country, they go to the sites in turn, starting "
-    "with the site that has the most edges",
+    ("Nodes go to the countries in turn. Within a country, they go to the sites in turn, starting "
+     "with the site that has the most edges"),
     "Nodes are spaced evenly over the topology's list of sites",
     "Each node goes to a random site",
 };
