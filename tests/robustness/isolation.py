@@ -1,6 +1,8 @@
 """Operations in which a node reaches no other operator, and must still get its work done."""
 
+import contextlib
 import time
+from pathlib import Path
 
 import feeds
 import sources
@@ -16,10 +18,31 @@ RUN_SECONDS = 5  # a node without peers signs nothing in its first 3
 RUNS_MAX = 8
 
 
-def harvests_within(seconds, writer):
-    keys, deadline = sources.portal_keys(writer.participant), time.monotonic() + seconds
+def is_harvesting(node):
+    """A node runs each harvest in a child process."""
+    for children in Path(f"/proc/{node.process.pid}/task").glob("*/children"):
+        with contextlib.suppress(OSError):  # a thread or a child has just ended
+            for child in children.read_text().split():
+                if b"\0source\0run\0" in Path(f"/proc/{child}/cmdline").read_bytes():
+                    return True
+    return False
+
+
+def has_harvested(writer):
+    key = sources.portal_keys(writer.participant)[0]
+    return key in writer.node.must("list", "--json", quiet=True).text
+
+
+def check_harvested(writer):
+    if not has_harvested(writer):
+        raise Violation("8 a harvest without a peer did not end", f"at {writer.node}")
+
+
+def starts_harvest_within(seconds, writer):
+    """The harvest need not end in that time: it has a low priority, and the machine may be busy."""
+    deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
-        if keys[0] in writer.node.must("list", "--json", quiet=True).text:
+        if is_harvesting(writer.node) or has_harvested(writer):
             return True
         time.sleep(0.5)
     return False
@@ -39,10 +62,11 @@ def restart_often(federation, step):
     federation.cut_off(node)
     for _ in range(RUNS_MAX):
         node.restart()
-        if harvests_within(RUN_SECONDS, writer):
+        if starts_harvest_within(RUN_SECONDS, writer):
             break
     else:
         raise Violation("8 restarts held back a harvest", f"{node} has run {RUNS_MAX} times")
+    eventually(CONVERGE_SECONDS, check_harvested, writer)
     if node.status()["signing"] == "open":
         raise Violation("8 gate opened without a peer", f"at {node}")
     node.change_setting("sign_alone_after", None)
