@@ -41,12 +41,12 @@ static const struct fc_certificate *newest_governor_certificate(
     return best ? &best->certificate : current;
 }
 
-/* Whether the participant has a feed key later than `incarnation`, which does not count on this
- * node only because the charter is disputed. Nodes that have resolved the dispute in favour of that
- * key's charter accept the key. A recovery of the older certificate `base` would displace it there,
- * and those nodes would drop everything that it has signed. */
-static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_certificate *base,
-                              uint16_t incarnation)
+/* Whether the participant has a certificate newer than `base`, which does not count on this node
+ * only because the charter is disputed. It does count on nodes that have pinned its charter, and a
+ * recovery of `base` would displace it there. Those nodes would undo the renewal or readmission,
+ * and drop everything that a newer feed key has signed. */
+static bool has_unsettled_certificate(const struct fc_ledger *ledger,
+                                      const struct fc_certificate *base)
 {
     bool disputed = false;
     (void)fc_ledger_charter(ledger, &disputed);
@@ -54,7 +54,6 @@ static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_ce
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         const struct fc_certificate *other = &held->certificate;
         if (held->record.type == FC_RECORD_CERTIFICATE && other->g > base->g &&
-            other->incarnation > incarnation &&
             fc_hash_eq(&other->participant, &base->participant) &&
             fc_ledger_may_yet_count(ledger, held))
             return true;
@@ -73,9 +72,9 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
 
     const struct fc_certificate *current = &owner.certificate->certificate;
     *out = *newest_governor_certificate(ledger, current);
-    if (has_unsettled_key(ledger, out, current->incarnation)) {
+    if (has_unsettled_certificate(ledger, out)) {
         fc_cli_warn(cli,
-                    "%.*s has a newer feed key that depends on a disputed charter. Choose the "
+                    "%.*s has a newer certificate that depends on a disputed charter. Choose the "
                     "charter with fedcat charter pin HASH, then run this command again",
                     (int)out->name.len, (const char *)out->name.data);
         return FC_EXIT_REFUSED;
