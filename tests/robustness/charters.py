@@ -4,8 +4,8 @@ import contextlib
 
 from checks import settle
 from federation import Skip
-from governance import (block, check_incomplete, governing, lift_block, renew_all, revoke,
-                        settled_offer, switch_privacy, take_down_version)
+from governance import (block, can_propose_rules, check_incomplete, governing, lift_block,
+                        renew_all, revoke, settled_offer, switch_privacy, take_down_version)
 
 
 def copied_keys(federation):
@@ -59,7 +59,7 @@ def change_quorum(federation, step):
     retire_governor(federation)
     north.must("submit", name)
     federation.governor, federation.cosigner = governor, cosigner
-    if cosigner:
+    if cosigner and can_propose_rules(federation):
         name = federation.new_name("decision{}.fcr")
         north.must("rules", "private", "off" if federation.model.private else "on",
                    *copied_keys(federation)[:2], "-o", name)

@@ -24,6 +24,12 @@ def governing(federation, step):
     return north
 
 
+def can_propose_rules(federation):
+    """A rule's data is published in the operator's feed, which a standby may have taken over."""
+    north = federation.north
+    return federation.participants[north.operator].signer is north
+
+
 def check_incomplete(federation, name):
     if federation.north.run("submit", name).outcome != "refused":
         raise Violation("4 one signature was enough for a quorum of two", name)

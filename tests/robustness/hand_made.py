@@ -166,6 +166,8 @@ def sign_late_private_on(federation, step):
     """
     if federation.model.private or not all(it.is_at_least(0, 5) for it in federation.nodes):
         raise Skip  # a release before 0.5 would stay private for good
+    if not governance.can_propose_rules(federation):
+        raise Skip
     keys, charter = retired_keys(federation, step)
     pin_everywhere(federation, step)
     record = rule(bytes.fromhex(federation.id), charter.hash(), "private", "on", LAST_NUMBER)
