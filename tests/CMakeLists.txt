@@ -85,7 +85,7 @@ set(unsanitized arrival_order bounded_work ces_pointers convert dsp dsp_large ed
     import_large ldes ldes_ring mapping_limits own_labels phrases source_dataspace
     source_deletions source_events source_large strangers)
 if(FEDCAT_SANITIZE) # these preload a library, which AddressSanitizer does not allow
-    list(FILTER scripts EXCLUDE REGEX "/test_(caveats|clock|clock_alone|clock_jump|clock_votes|dated_prices|future_head|mirrors|snapshot|stale_lists)\\.sh$")
+    list(FILTER scripts EXCLUDE REGEX "/test_(caveats|clock|clock_alone|clock_jump|clock_votes|dated_prices|future_head|mirrors|own_checkpoints|snapshot|stale_lists)\\.sh$")
 endif()
 foreach(script ${scripts})
     get_filename_component(name ${script} NAME_WE)

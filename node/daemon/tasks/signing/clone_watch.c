@@ -51,14 +51,28 @@ struct inspection {
     uint64_t now_ms;
 };
 
+/* Whether this node may have signed a checkpoint with this date before it started, and then lost it
+ * in a restore or a rollback. Its clock may have been ahead when it signed. */
+static bool may_be_from_own_past(const struct inspection *inspection, uint64_t time_ms,
+                                 uint64_t started_ms)
+{
+    if (time_ms <= started_ms || time_ms > inspection->now_ms + FC_SKEW_MS)
+        return true;
+    /* Peers confirm a clock that is ahead by up to FC_SKEW_MS, so the date alone proves nothing
+     * until that long after the start. A running clone's checkpoint is told apart by when it
+     * arrives: after the node has caught up, and not before its own date. */
+    if (time_ms > started_ms + FC_SKEW_MS)
+        return false;
+    return !inspection->watch->has_caught_up || time_ms > inspection->now_ms;
+}
+
 static void inspect_checkpoint(void *ctx, const struct fc_held *held)
 {
     const struct inspection *inspection = ctx;
     struct fc_gate *gate = &inspection->watch->service->gate;
     const uint64_t now_us = fc_clock_mono_us(), time_ms = held->checkpoint.time_ms;
     const uint64_t started_ms = inspection->now_ms - ((now_us - gate->started_us) / 1000);
-    /* One that is dated in the future may be from this node's own past, with a wrong clock. */
-    if (time_ms <= started_ms || time_ms > inspection->now_ms + FC_SKEW_MS ||
+    if (may_be_from_own_past(inspection, time_ms, started_ms) ||
         !fc_record_signed_by(&held->record, inspection->feed_key))
         return;
 
@@ -77,7 +91,8 @@ void fc_clone_watch_run(struct fc_clone_watch *watch, const struct fc_key *feed_
 {
     /* When this process started is known only while the clock is confirmed. */
     const struct fc_gate_verdict verdict = fc_signing_check(watch->service, FC_GATE_UNATTENDED);
-    if (verdict.state == FC_GATE_OPEN || verdict.state == FC_GATE_CLONED)
-        update_known(watch, inspect_checkpoint,
-                     &(struct inspection){watch, feed_key, verdict.time_ms});
+    if (verdict.state != FC_GATE_OPEN && verdict.state != FC_GATE_CLONED)
+        return;
+    update_known(watch, inspect_checkpoint, &(struct inspection){watch, feed_key, verdict.time_ms});
+    watch->has_caught_up = true;
 }
