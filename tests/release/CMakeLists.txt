@@ -41,9 +41,10 @@ function(add_mixed_test name)
         set(variable RELEASED_${number})
     endforeach()
     choose_labels(${name} "${test_RELEASES}")
-    fc_add_test(${name} COMMAND bash ${test_COMMAND} LABELS ${labels} NEEDS fedcat skew withholding_hub
-                ENVIRONMENT ${variables} SKEW=$<TARGET_FILE:skew>
-                            WITHHOLDING_HUB=$<TARGET_FILE:withholding_hub>)
+    list(POP_FRONT test_COMMAND script)
+    fc_add_script(${name} ${script} ARGUMENTS ${test_COMMAND} LABELS ${labels} NEEDS skew withholding_hub
+                  ENVIRONMENT ${variables} SKEW=$<TARGET_FILE:skew>
+                              WITHHOLDING_HUB=$<TARGET_FILE:withholding_hub>)
     set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED "${test_RELEASES}")
 endfunction()
 
