@@ -1,6 +1,7 @@
 """Operations that run a copy of a node beside the original."""
 
 import contextlib
+import time
 
 import feeds
 import heads
@@ -8,7 +9,7 @@ import readers
 import repairs
 import snapshots
 import writes
-from checks import CONVERGE_SECONDS, catch_up, eventually
+from checks import CONVERGE_SECONDS, catch_up, eventually, open_gates
 from federation import Skip
 from machines import Machine, Violation
 from model import MEMBERS
@@ -61,6 +62,10 @@ def run_clone(federation, step):
     copy.change_setting("checkpoint_seconds", 1)
     node.start()
     node.cloned_process = node.process
+    # An overdue checkpoint must come first, or the copy may be the one that notices and stops.
+    catch_up(federation)
+    open_gates(federation, is_patient=False)
+    time.sleep(feeds.WATCH_SECONDS)
     copy.start()
     if node.has_gate():  # the two take links from each other, so the copy might wait 30 s
         copy.run("clock", "--confirm")
