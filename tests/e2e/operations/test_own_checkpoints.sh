@@ -38,6 +38,21 @@ reaches hub shop
 fc shop backup backup >out 2>&1
 stop shop
 
+# A node that was not restored still notices a clone that signed while it waited for its peer.
+stop hub
+cp -a shop clone
+sed -i -E "s|(tcp://127.0.0.1):[0-9]+|\1:*|; /^  listen:/d" clone/fedcat.yaml
+set_option clone checkpoint_seconds 1
+start shop
+kill -STOP "${PID[shop]}"
+start hub
+start clone
+eventually 60 holds hub checkpoint 1
+stop clone
+kill -CONT "${PID[shop]}"
+eventually 60 signing_is shop cloned
+stop shop
+
 # The checkpoint's date passes while the node waits for its peer.
 lose_checkpoints 8
 stop hub

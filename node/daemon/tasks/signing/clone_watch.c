@@ -2,6 +2,7 @@
 
 #include "node/control/rpc/signing.h"
 #include "node/os/clock.h"
+#include "node/state/home/restored.h"
 #include "store/util/date.h"
 #include "store/util/sorted_set.h"
 
@@ -29,7 +30,8 @@ static void update_known(struct fc_clone_watch *watch,
 void fc_clone_watch_init(struct fc_clone_watch *watch, struct fc_service *service,
                          const struct fc_log *log)
 {
-    *watch = (struct fc_clone_watch){.service = service, .log = log};
+    *watch = (struct fc_clone_watch){
+        .service = service, .log = log, .is_after_restore = fc_restored_pending(service->home)};
     update_known(watch, NULL, NULL);
 }
 
@@ -59,11 +61,11 @@ static bool may_be_from_own_past(const struct inspection *inspection, uint64_t t
     if (time_ms <= started_ms || time_ms > inspection->now_ms + FC_SKEW_MS)
         return true;
     /* Peers confirm a clock that is ahead by up to FC_SKEW_MS, so the date alone proves nothing
-     * until that long after the start. A running clone's checkpoint is told apart by when it
-     * arrives: after the node has caught up, and not before its own date. */
+     * until that long after the start. Until then, a checkpoint is taken for the node's own if it
+     * arrives before its date, or while the node catches up after a restore. */
     if (time_ms > started_ms + FC_SKEW_MS)
         return false;
-    return !inspection->watch->has_caught_up || time_ms > inspection->now_ms;
+    return time_ms > inspection->now_ms || inspection->watch->is_after_restore;
 }
 
 static void inspect_checkpoint(void *ctx, const struct fc_held *held)
@@ -94,5 +96,5 @@ void fc_clone_watch_run(struct fc_clone_watch *watch, const struct fc_key *feed_
     if (verdict.state != FC_GATE_OPEN && verdict.state != FC_GATE_CLONED)
         return;
     update_known(watch, inspect_checkpoint, &(struct inspection){watch, feed_key, verdict.time_ms});
-    watch->has_caught_up = true;
+    watch->is_after_restore = false;
 }

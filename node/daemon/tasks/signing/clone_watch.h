@@ -11,7 +11,8 @@ struct fc_clone_watch {
     struct fc_service *service; /* a clone closes its gate */
     const struct fc_log *log;
     struct fc_buf known; /* a sorted set of the hashes of checkpoints that are accounted for */
-    bool has_caught_up;  /* it has seen the checkpoints that arrived before the gate opened */
+    /* The node started from a restore, and its gate has not opened since. */
+    bool is_after_restore;
 };
 
 void fc_clone_watch_init(struct fc_clone_watch *watch, struct fc_service *service,
