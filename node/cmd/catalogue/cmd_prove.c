@@ -107,6 +107,16 @@ static enum fc_err make_proof(struct fc_client *client, const struct fc_hash *id
     return err == FC_OK ? fc_buf_check(out) : err;
 }
 
+static enum fc_exit report_failure(struct fc_cli *cli, const struct fc_client *client,
+                                   enum fc_err err, const char *key)
+{
+    if (err != FC_E_UNKNOWN) {
+        return fc_client_fail(cli, client, err, key);
+    }
+    fc_cli_warn(cli, "%s: no proof can be made yet: " FC_PROOF_UNKNOWN_TEXT, key);
+    return fc_cli_exit(err);
+}
+
 /* `headers` back the sources' tokens. */
 static enum fc_exit prepare_query(struct fc_cli *cli, struct fc_client *client,
                                   const struct input *input, struct fc_buf *headers,
@@ -187,7 +197,7 @@ static enum fc_exit prove_with_receipts(struct fc_cli *cli, struct fc_client *cl
             err = fc_receipts_collect(&query, out);
         }
         if (err != FC_OK) {
-            status = fc_client_fail(cli, client, err, input->key);
+            status = report_failure(cli, client, err, input->key);
         } else if (round == ROUNDS || !some_hold_another_head(&query)) {
             status = report_sources(cli, &query);
             break;
@@ -256,7 +266,9 @@ static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *fr
         status = prove_with_receipts(cli, client, input, &id, &proof);
     } else {
         enum fc_err err = make_proof(client, &id, input->key, &proof);
-        status = err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, input->key);
+        if (err != FC_OK) {
+            status = report_failure(cli, client, err, input->key);
+        }
     }
     if (status == FC_EXIT_OK || status == FC_EXIT_PARTLY) {
         enum fc_exit saved = save(cli, client, input->out, fc_buf_span(&proof));

@@ -238,7 +238,10 @@ void fc_api_reply_proof(struct fc_http_call *call, struct fc_replica *replica,
     if (!fc_http_query_bool(call, "receipts", &wants_receipts))
         return;
     const enum fc_err err = fc_proof_write(replica, participant, key, &proof);
-    if (err != FC_OK)
+    if (err == FC_E_UNKNOWN)
+        fc_http_fail(call, fc_http_status_of(err), fc_err_name(err),
+                     "No proof can be made yet: " FC_PROOF_UNKNOWN_TEXT ".");
+    else if (err != FC_OK)
         fc_http_fail_err(call, err, "the proof cannot be created");
     else if (wants_receipts || fc_http_query(call, "ask", &url))
         start_collecting(call, replica, &proof);

@@ -276,6 +276,11 @@ FC_MUST_USE enum fc_err fc_replica_wanted(struct fc_replica *replica, struct fc_
 FC_MUST_USE enum fc_err fc_replica_prove(struct fc_replica *replica,
                                          const struct fc_hash *participant,
                                          const struct fc_hash *key_hash, struct fc_buf *out);
+/* What users are told when fc_proof_write returns FC_E_UNKNOWN. */
+#define FC_PROOF_UNKNOWN_TEXT                                                                      \
+    "the feed's latest version was signed under a certificate that the current charter does not "  \
+    "carry over, or this node is still receiving the governors' records. Try again in a minute, "  \
+    "or after the participant publishes again"
 /* Appends a proof that stands alone (store/core/proof/proof.h) for `key` in `participant`'s feed:
  * inclusion with the content if it is here, or absence. FC_E_MISSING: no such feed. FC_E_UNKNOWN:
  * records that vouch for it are not held. FC_E_BOUND: more charters than a proof may have. */
