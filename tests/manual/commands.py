@@ -19,7 +19,7 @@ PAGE = Path(__file__).resolve().parents[2] / "docs/reference/commands.md"
 WIDTH = 120
 OPTION = r"--[a-z][a-z-]*"
 SUBCOMMANDS = ["key export", "node add", "source maps", "source run", "set-status active",
-               "help filters"]
+               "help filters", "grant revoke"]
 INTRODUCTION = """\
 # Commands
 

@@ -17,11 +17,13 @@ struct input {
 
 static const struct fc_option options[] = {
     {"participant", 'p', "WHO",
-     "The participant (id, id prefix or name); without it, revoke removes all of the user's grants",
+     "The participant (id, id prefix or name). Without this option, fedcat grant revoke removes "
+     "all of the user's grants",
      FC_TEXT(participant)},
     {"role", 0, "ROLE",
      "publisher, reader (of restricted offers) or admin (manages colleagues in the browser). "
-     "Without this option, add grants the role of publisher, and list and revoke cover all roles",
+     "The default for a new grant is publisher. When you list or revoke grants, the default is "
+     "all roles",
      FC_TEXT(role)},
     {"read", 0, NULL, "With add: also grant the role of reader", FC_FLAG(read)},
     FC_ARGUMENT(verb, NULL),
