@@ -103,7 +103,7 @@ static void put_bits(uint64_t bits, const char *(*word)(uint32_t index), uint32_
     bool first = true, most = 2 * (uint32_t)__builtin_popcountll(bits & all) > count;
     if ((bits & all) == all)
         return;
-    fc_buf_text(out, most ? " (not for " : " (for ");
+    fc_buf_text(out, most ? " (this key is not for " : " (for ");
     for (uint32_t i = 0; i < count; i++) {
         if ((bits >> i & 1) == most)
             continue;
@@ -192,7 +192,7 @@ static void put_topology(bool markdown, struct fc_buf *out)
                         "relative to the scenario's directory"),
             out);
     for (int i = 0; i < FC_IMPORT_LATENCY; i++) /* the others are among the generators' keys */
-        put_row(markdown, fc_import_params[i].key, fc_span_str("text, with a file"),
+        put_row(markdown, fc_import_params[i].key, fc_span_str("text; needs `file`"),
                 fc_span_str(""), fc_span_str(fc_import_params[i].summary), out);
     put_row(markdown, "sites", fc_span_str("number"), fc_span_str("as many as nodes"),
             fc_span_str("The number of sites to generate"), out);
