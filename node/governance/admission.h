@@ -33,11 +33,14 @@ struct fc_admission {
      "Maximum number of entries (default: the participant's current quota if it has one, and " \
      "otherwise the charter's)", \
      FC_NUMBER(terms.entries, FC_NUMBER_MAX)}, \
-    {"quota-bytes", 0, "N", "Maximum size of all documents (default: as for --quota-entries)", \
+    {"quota-bytes", 0, "N", \
+     "Maximum size of all documents (default: the current quota, or else the charter's)", \
      FC_SIZE(terms.bytes, FC_NUMBER_MAX)}, \
-    {"quota-ops", 0, "N", "Maximum operations per delta (default: as for --quota-entries)", \
+    {"quota-ops", 0, "N", \
+     "Maximum operations per delta (default: the current quota, or else the charter's)", \
      FC_NUMBER(terms.ops, FC_OPS_MAX)}, \
-    {"quota-nodes", 0, "N", "Maximum number of nodes (default: as for --quota-entries)", \
+    {"quota-nodes", 0, "N", \
+     "Maximum number of nodes (default: the current quota, or else the charter's)", \
      FC_NUMBER(terms.nodes, UINT32_MAX)}, \
     {"restart-after", 0, "VERSION", \
      "Restart a feed that is held back because its clock was ahead. Give the version, such as " \

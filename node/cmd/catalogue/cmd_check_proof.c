@@ -311,7 +311,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_check_proof = {
     .name = "check-proof",
     .args = "FILE",
-    .summary = "Check a proof file offline (for documents, use validate)",
+    .summary = "Check a proof file offline (fedcat validate checks documents)",
     .help = "The command needs no node, because the file contains the governors' signatures, the "
             "participant's signature, and the hashes that link that signature to the entry.\n\n"
             "These alone do not show that the entry was published, or that the keys are still "

@@ -321,8 +321,8 @@ const struct fc_command fc_command_follow = {
     .summary = "Publish the events of a Credentials Events Service",
     .help = "Reads the events of a Gaia-X Credentials Events Service (v1 or v2) in order, page by "
             "page, and publishes their documents as entries of a feed. Documents that are already "
-            "in the feed change nothing. If the URL's path does not name the events, "
-            "/v2/credentials-events is appended.\n\n"
+            "in the feed change nothing. If the URL does not contain \"credentials-events\", "
+            "the path /v2/credentials-events is appended.\n\n"
             "The position is saved in follow/ in the node's directory, and the next run resumes "
             "from there.\n\n"
             "A v1 event points to a credential instead of containing it. With --pointers, the "

@@ -134,7 +134,7 @@ static enum fc_exit history(struct fc_cli *cli, struct fc_client *client, void *
 const struct fc_command fc_command_history = {
     .name = "history",
     .args = "PARTICIPANT",
-    .summary = "List changes to a feed's entries (for records, use log)",
+    .summary = "List changes to a feed's entries (fedcat log lists records)",
     .help = "Lists the latest versions of the participant's feed, with what each version changed. "
             "A node keeps the last 64 versions of each feed. If the node received a version while "
             "catching up, it does not know that version's individual changes.\n\n"

@@ -74,9 +74,9 @@ static const struct fc_option options[] = {
      FC_TEXT(prefix)},
     {"keep", 0, NULL, "Keep entries that are no longer in the catalogue", FC_FLAG(keep)},
     {"max-delete", 0, "N|N%",
-     "Allow this many deletions, and abort if there are more. They may include entries of other "
-     "catalogues, unless --prefix excludes those (default: 10 entries or 10% of this catalogue, "
-     "whichever is more, but never all of it)",
+     "Allow this many deletions, and abort if there are more (default: 10 entries or 10% of this "
+     "catalogue, whichever is more, but never all of it). If you give this option, entries of "
+     "other catalogues are deleted too, unless --prefix excludes them",
      FC_TEXT(limit)},
     {"strict", 0, NULL,
      "Reject the catalogue if any value would have to be repaired or omitted, or any entry does "
@@ -527,9 +527,9 @@ const struct fc_command fc_command_import = {
             "pages of the catalogue are missing, nothing is deleted. With --for, only the entries "
             "of that group are compared and deleted.\n\n"
             "Entries that came from other catalogues or sources are listed and kept. If you give "
-            "--max-delete, they are deleted too. If you give --prefix, exactly the imported "
-            "entries with that prefix count as this catalogue's. Entries that were published in "
-            "other ways are left alone.",
+            "--max-delete, they are deleted too. With --prefix, an entry from any earlier import "
+            "counts as this catalogue's if, and only if, its key has that prefix. Entries that "
+            "were published in other ways are left alone.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
     .options = options,
     .check = check,

@@ -62,7 +62,8 @@ static const struct fc_option options[] = {
      "words",
      FC_TEXT(interpret), .flags = OPTION_ARG_OPTIONAL},
     {"supporting", 0, NULL,
-     "Also list register rows, labels and addresses, which are left out at a terminal",
+     "Also list entries that only add facts to offers, such as labels and register rows. At a "
+     "terminal, they are otherwise left out",
      FC_FLAG(supporting)},
     {"without", 'w', "WORD",
      "Do not search for this word, which fedcat has added to your query and shown after \"also "

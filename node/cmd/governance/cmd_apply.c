@@ -29,8 +29,8 @@ static const struct fc_option options[] = {
      FC_TEXTS(endpoints, endpoint_count)},
     {"node-key", 0, "KEY|none", "Its first node's key (default: this node's)", FC_TEXT(node_key)},
     {"participant", 'p', "ID",
-     "Renew this participant, whose feed key was replaced (default: the participant that has this "
-     "recovery key)",
+     "The participant to renew. Needed only if its feed key was replaced, and this node cannot "
+     "find the participant by its recovery key",
      FC_TEXT(participant)},
     {"federation", 'f', "ID|FILE", "The federation's id, or a file that contains its first charter",
      FC_TEXT(federation)},

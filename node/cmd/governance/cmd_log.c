@@ -191,7 +191,7 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, void *inp
 const struct fc_command fc_command_log = {
     .name = "log",
     .args = NULL,
-    .summary = "List signed governance records (for entries, use history)",
+    .summary = "List signed governance records (fedcat history lists entries)",
     .help = "Records are listed in the order in which this node received them. Each decision is "
             "shown with its kind, subject, signers and reason. A decision that is not in force is "
             "marked.\n\n"

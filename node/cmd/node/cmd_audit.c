@@ -147,7 +147,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_audit = {
     .name = "audit",
-    .summary = "List what users did over HTTP (for signed records, use log)",
+    .summary = "List what users did over HTTP (fedcat log lists signed records)",
     .help = "Lists the audit log, oldest first, with the HTTP status of each request. The log "
             "records sign-ins, changes, and a signed-in user's attempts at changes that were "
             "refused. A line with the method KEEP-KEY records that the operator kept a feed key "

@@ -16,8 +16,8 @@ struct input {
 
 static const struct fc_option options[] = {
     {"scheduled", 0, NULL,
-     "Keep old stores that were set aside recently, as the automatic erasure does. Recently means "
-     "within half the time set by erase_within",
+     "Like the automatic erasure, keep an old database that fedcat repair or fedcat restore has "
+     "recently replaced. Recently means within half the time set by erase_within",
      FC_FLAG(scheduled)},
     {0}};
 

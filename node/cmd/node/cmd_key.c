@@ -18,8 +18,8 @@ static const struct fc_option options[] = {
     {"out", 'o', "FILE", "Write the new key to this file instead of the node's keys/",
      FC_TEXT(out)},
     {"public", 0, "KEY",
-     "For a governor key on a token: its public key, as 64 hexadecimal digits or a PEM file. The "
-     "command that signs follows --",
+     "For a governor key on a token: its public key, as 64 hexadecimal digits or a PEM file. Put "
+     "the signing command at the end of the command line, after two hyphens (--)",
      FC_TEXT(token.public_key)},
     {"timeout", 0, "TIME", "How long that command may take for one signature (default: 60s)",
      FC_DURATION(token.timeout_ms)},

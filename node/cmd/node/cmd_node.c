@@ -287,7 +287,7 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *ctx)
 const struct fc_command fc_command_node = {
     .name = "node",
     .args = "[list | add NODE-KEY | drop NODE-KEY]",
-    .summary = "Add, drop and list your own nodes (for all nodes, use nodes)",
+    .summary = "Add, drop and list your own nodes (fedcat nodes lists all)",
     .help = "To run a second node, create it with fedcat init and fedcat join FILE. Then run "
             "fedcat node add on the node that has the operator's feed key. If the second node's "
             "endpoint changes, run fedcat node add again.",

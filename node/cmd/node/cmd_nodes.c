@@ -123,7 +123,7 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx
 
 const struct fc_command fc_command_nodes = {
     .name = "nodes",
-    .summary = "List all nodes of the federation (for your own, use node)",
+    .summary = "List all nodes of the federation (fedcat node lists your own)",
     .help = "Shows what each node has announced about itself: its release, and whether it follows "
             "the rule that makes a federation private. Nothing is shown for a node that runs an "
             "early release, or that cannot sign with its operator's feed key.\n\n"

@@ -700,7 +700,7 @@ static enum fc_exit run_peers(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_peers = {
     .name = "peers",
-    .summary = "List this node's live connections (for all nodes, use nodes)",
+    .summary = "List this node's connections (fedcat nodes lists all nodes)",
     .example = "fedcat peers --json",
     .run = run_peers,
 };

@@ -453,7 +453,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_verify = {
     .name = "verify",
-    .summary = "Check the database for damage (for files, use validate)",
+    .summary = "Check the database for damage (fedcat validate checks files)",
     .help =
         "The exit status is 1 if something is damaged and --repair was not given. If a crash left "
         "a damaged journal, --repair rolls back to the last good commit and reports what was lost.",

@@ -249,7 +249,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_validate = {
     .name = "validate",
     .args = "FILE|DIR|-...",
-    .summary = "Check files against rules (for the database, use verify)",
+    .summary = "Check files against rules (fedcat verify checks the database)",
     .help = "Reads every format that fedcat publish and fedcat import read. For each violation, "
             "the report names the entry, the line, what is wrong, what is allowed, and how to fix "
             "it. Credentials are also checked against the W3C data model.\n\n"

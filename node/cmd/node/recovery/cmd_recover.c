@@ -43,7 +43,7 @@ static const struct fc_option options[] = {
     {"seal", 's', NULL, "Protect the new feed key with a passphrase", FC_FLAG(seal)},
     {"stolen", 0, NULL, "The old key was stolen: also withdraw the reading key, and replace it",
      FC_FLAG(stolen)},
-    {"out", 'o', "FILE", "Also write the certificate to this file", FC_TEXT(out)},
+    {"out", 'o', "FILE", "Also write the recovery to this file", FC_TEXT(out)},
     {"via", 0, "URL", "Also submit the recovery to the member's node at this URL (may be repeated)",
      FC_TEXTS(via, via_count)},
     {"wait", 0, "DURATION",

@@ -9,7 +9,7 @@ struct input {
 static const struct fc_option options[] = {
     {"recovery", 0, "KEY",
      "Replace a dead machine, with the recovery keys of its operator and hosted participants: a "
-     "file, or a folder such as fedcat key export writes (may be repeated)",
+     "file, or a folder that was written by fedcat key export (may be repeated)",
      FC_TEXTS(restore.recovery, restore.recovery_count)},
     FC_RESTORE_OPTIONS,
     {0}};

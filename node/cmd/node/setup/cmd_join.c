@@ -429,9 +429,10 @@ const struct fc_command fc_command_join = {
             "skipped.\n\n"
             "The command applies for membership if you give a URL or --name, or if you run it at a "
             "terminal and have no node yet. It prompts for missing options, creates the keys and "
-            "the configuration, writes the application to a file, and submits it to each URL. In "
-            "all other cases, it only tells an existing node which federation to join and which "
-            "peers to connect to. That also works while the node is running.\n\n"
+            "the configuration, writes the application to a file, and submits it to each URL.\n\n"
+            "If you already have a node, and give neither a URL nor --name, the command does not "
+            "apply. It only tells the node which federation to join and which peers to connect "
+            "to. That also works while the node is running.\n\n"
             "To submit the application again, or to renew your certificate, run the command again. "
             "It may need your recovery key to sign a new application. If that key is not in keys/, "
             "name it with --recovery.",
