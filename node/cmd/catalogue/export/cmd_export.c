@@ -47,8 +47,8 @@ static const struct fc_option options[] = {
      "Export a participant's own restricted offers instead, decrypted, for fedcat publish --for",
      FC_FLAG(restricted)},
     {"as", 0, "NAME",
-     "With --restricted: export the offers of the participant NAME, or of the owner of "
-     "keys/feed-NAME.key (default: the node's operator)",
+     "With --restricted: the participant whose restricted offers are exported. Give its name, or "
+     "the name of its feed key in keys/ (default: the node's operator)",
      FC_TEXT(as)},
     {0}};
 
