@@ -128,6 +128,15 @@ def other_hubs(federation, node):
     return [it for it in federation.members() if it.hub and it.operator != node.operator]
 
 
+def outvoted_seconds(federation):
+    """How far ahead a clock must be so that no peer votes for it. A release without the gate does
+    not tell its time, and counts as agreeing if its last signature looks under 30 minutes old. Its
+    vote could tie that of the only other peer that has connected so far."""
+    if all(it.has_gate() for it in federation.members()):
+        return 25 * MINUTE
+    return 45 * MINUTE
+
+
 def publish_ahead(federation, step):
     """The clock is ahead by too little to look absurd, and by enough for peers to hold a head back.
     They must get the change while the clock is still wrong."""
@@ -136,7 +145,7 @@ def publish_ahead(federation, step):
     hub = step.pick(other_hubs(federation, node))
     if not node.can_jump or step.one_in(2):
         node.stop()
-    node.set_clock(25 * MINUTE, federation.skew)
+    node.set_clock(outvoted_seconds(federation), federation.skew)
     if not node.process:
         node.start()
     eventually(CONVERGE_SECONDS, check_state, node, "clock_ahead")
