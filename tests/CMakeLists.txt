@@ -197,7 +197,8 @@ foreach(name repeated_decision replaced_node)
     fc_add_test(robustness_${name} COMMAND ${here}/robustness/regressions ${name} ${robustness}
                 LABELS all)
 endforeach()
-fc_add_test(robustness_more COMMAND ${here}/robustness/run 5-60 ${robustness} LABELS nightly
+# It plays four seeds per processor. Beside other long tests, its nodes would miss their time limits.
+fc_add_test(robustness_more COMMAND ${here}/robustness/run 5-60 ${robustness} LABELS nightly alone
             TIMEOUT 7200)
 fc_add_test(robustness_broken COMMAND ${here}/robustness/self_test broken ${robustness}
             LABELS nightly)

@@ -12,6 +12,7 @@
 #   always     is in the fixed part of every CI run, as the default suite is
 #   readme     repeats a command of the README, which CI has run already
 #   first      does not wait for what the other tests need
+#   alone      keeps every processor busy by itself, so it runs when all other tests have ended
 #   history    builds an earlier release
 #   sanitized  is left to the build with sanitizers if it runs there too
 #   data       takes too long to run both with and without the public data

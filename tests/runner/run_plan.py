@@ -12,7 +12,7 @@ from pathlib import Path
 from budget import Plan, plan_run
 from builder import build_targets, configure, prepare
 from errors import StepFailed, Stopped, UsageError
-from registry import ADDRESSES, PLAIN, THREADS, Build, Tests, with_fixtures
+from registry import ADDRESSES, PLAIN, THREADS, Build, Test, Tests, with_fixtures
 from results import Results
 from scheduler import Scheduler
 from selection import Selection, lacking
@@ -30,6 +30,7 @@ class Run:
         self.plan: Plan | None = None  # within CI's budget, once the builds are configured
         self.background = ThreadPoolExecutor(max_workers=16)  # more than there are steps
         self.steps: list[Future[None]] = []
+        self.postponed: list[Test] = []  # those labelled `alone`
 
     def __enter__(self) -> "Run":
         return self
@@ -40,6 +41,9 @@ class Run:
         self.background.shutdown()
         for step in self.steps:
             step.result()
+        with self.counting_failed_steps():
+            for test in self.postponed:
+                self.run_now(test.build, f"{test.name} alone", {test.name: test})
 
     @contextmanager
     def counting_failed_steps(self) -> Iterator[None]:
@@ -101,6 +105,11 @@ class Run:
                                      "FEDCAT_JITTER": str(self.jitter_ms)}
 
     def run(self, build: Build, part: str, tests: Tests) -> None:
+        """Runs the tests, but leaves those labelled `alone` until all others have ended."""
+        self.postponed += [test for test in tests.values() if "alone" in test.labels]
+        self.run_now(build, part, lacking(tests, {"alone"}))
+
+    def run_now(self, build: Build, part: str, tests: Tests) -> None:
         if tests:
             with stage(f"running {part} in {build.folder}"):
                 futures = self.scheduler.submit(tests.values())

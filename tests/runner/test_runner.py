@@ -228,6 +228,13 @@ class Failures(Project):
 
 
 class Choices(Project):
+    def test_a_test_labelled_alone_starts_when_all_others_have_ended(self) -> None:
+        self.add("greedy", "[ -e ../slow-ended ] && [ -e ../other-ended ]", 'LABELS "all;alone"')
+        self.add("slow", "sleep 1; touch ../slow-ended", "LABELS all")
+        self.add("other", "sleep 1; touch ../other-ended", build="build-asan")
+        self.add("race", "true", build="build-tsan")
+        self.assertEqual(self.lines("--nightly")[-1], "4 passed, 0 failed, 0 skipped")
+
     def test_all_adds_what_the_default_run_counts(self) -> None:
         self.add("quick", "true")
         self.add("long", "true", "LABELS all")
