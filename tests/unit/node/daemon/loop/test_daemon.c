@@ -66,25 +66,35 @@ static void a_node_that_was_killed_runs_again(void **state)
     free(path);
 }
 
-/* A part at a time: a check says which, and the node does them one after another. */
-static void what_a_disk_lost_is_mended_while_it_runs(void **state)
+static void restart_with_lost_rows(struct running *node)
 {
-    struct running *node = *state;
-    static const struct command_case cases[] = {
-        {"verify", FC_EXIT_FAILED, "run fedcat repair", NULL},
-        {"verify", FC_EXIT_FAILED, " (Nimbus Cloud)\n", NULL},
-        {"verify --repair", 0, "all rebuilt", ""},
-        {"verify", 0, "sound", NULL},
-        {"search state:ended", 0, "1 of 1 entries", NULL},
-        {"set-status active https://x.example/1", 0, "1 changed", NULL},
-    };
     int status;
     assert_int_equal(kill(node->pid, SIGTERM), 0);
     assert_int_equal(waitpid(node->pid, &status, 0), node->pid);
     lose_first_row(&node->shell, FC_TABLE_BYVER);
     lose_first_row(&node->shell, FC_TABLE_SUBJECT);
     running_start(node, "run");
+}
+
+/* A part at a time: a check says which, and the node does them one after another. */
+static void what_a_disk_lost_is_mended_while_it_runs(void **state)
+{
+    struct running *node = *state;
+    static const struct command_case cases[] = {
+        {"verify --repair", 0, "all rebuilt", ""},
+        {"verify", 0, "sound", NULL},
+        {"search state:ended", 0, "1 of 1 entries", NULL},
+        {"set-status active https://x.example/1", 0, "1 changed", NULL},
+    };
+    restart_with_lost_rows(node);
     COMMANDS_HOLD(&node->shell, cases);
+
+    /* Once a check has found damage, the node starts to heal it. So only the first command after
+     * the loss is sure to see it. */
+    restart_with_lost_rows(node);
+    assert_int_equal(command_run(&node->shell, NULL, "verify"), FC_EXIT_FAILED);
+    assert_non_null(strstr(node->shell.out, "run fedcat repair"));
+    assert_non_null(strstr(node->shell.out, " (Nimbus Cloud)\n"));
 }
 
 static void a_mistake_in_its_configuration_is_named(void **state)
