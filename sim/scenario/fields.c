@@ -567,8 +567,8 @@ static const struct fc_field fault_fields[] = {
      .word = "none",
      .word_value = 0,
      .of = GOES_WITH(FC_WITH_PARTS),
-     .help = "Split the network into this many random parts of equal size, instead of cutting "
-             "off selected nodes"},
+     .help = "Split the network into this many random parts, instead of cutting off selected "
+             "nodes"},
     {.name = "skew",
      AT(FAULT, skew_ms),
      .quantity = FC_QUANTITY_OFFSET,

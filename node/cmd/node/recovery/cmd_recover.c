@@ -634,8 +634,9 @@ const struct fc_command fc_command_recover = {
             "The participant keeps its nodes, and the entries that this node holds. Changes that "
             "only other nodes hold are lost. If the node is running, the command lists those "
             "changes first, and at a terminal it asks before it goes on.\n\n"
-            "If no other node confirms that it has received the recovery, the command exits with "
-            "status 3. It then writes the recovery to a file, for you to pass to another operator.",
+            "If no other node confirms that it has received the recovery, the command writes the "
+            "recovery to a file, for you to pass to another operator. It then exits with status 3 "
+            "if you gave --via or --wait, or if peers refuse this node.",
     .example = "fedcat recover \"Nimbus Cloud SAS\" --recovery operator",
     .options = options,
     .check = check,
