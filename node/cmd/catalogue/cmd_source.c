@@ -751,6 +751,12 @@ static void trim_argument(struct input *input)
     input->target = input->trimmed;
 }
 
+static bool changes_a_source(const char *verb)
+{
+    return strcmp(verb, "add") == 0 || strcmp(verb, "pause") == 0 || strcmp(verb, "resume") == 0 ||
+           strcmp(verb, "remove") == 0;
+}
+
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
@@ -780,6 +786,9 @@ static void check(struct argp_state *state)
         argp_error(state, "--base must be an IRI, such as urn:fedcat:list:my-cloud:");
     if (input->force && (!is_run || !input->target))
         argp_error(state, "--force is an option of \"source run SOURCE\"");
+    /* The subcommands that only read have always accepted --dry-run, and it is true of them. */
+    if (input->dry_run && changes_a_source(input->verb))
+        argp_error(state, "--dry-run is an option of \"source run\"");
     if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
         argp_error(state, "--every must be at least one minute, such as 30min, 6h or 1d");
 }
@@ -855,7 +864,8 @@ const struct fc_command fc_command_source = {
             "them to everyone.\n\n"
             "`check` reports what a URL offers and any problems with it, and needs no node. To "
             "change an existing source, run `add SOURCE` with --every, --for, --public, "
-            "--no-public, one of the token options, or one of the options for price lists.",
+            "--no-public, one of the token options, or one of the options for price lists. A token "
+            "option turns --public off, unless you give --public again.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
     .options = options,
     .check = check,

@@ -120,6 +120,13 @@ grep -q '^fedcat_source_entries{source="stadt"} 25' "$SCRATCH/metrics" || fail "
 fc solo source pause stadt
 fc solo source list --json | grep '"name":"stadt"' | grep -q '"paused":true' || fail "not paused"
 fc solo source resume stadt
+sources=$(fc solo source list --json | jq -c '[.name, .paused]')
+for verb in remove pause resume add; do
+    expect 2 fc solo source "$verb" stadt --dry-run 2>"$SCRATCH/err"
+    grep -q -- '--dry-run is an option of "source run"' "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
+done
+[ "$(fc solo source list --json | jq -c '[.name, .paused]')" = "$sources" ] ||
+    fail "a dry run changed a source"
 fc solo source remove stadt 2>/dev/null
 fc solo source remove land 2>/dev/null
 [ -z "$(fc solo source list --json)" ] || fail "still there"
