@@ -228,7 +228,8 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, struct 
         fc_json_destroy(json);
         return fc_cli_fail(cli, err, "answer");
     }
-    fc_damage_mark_put(&cli->home, count > 0 && (!repair || is_beyond_repair));
+    const bool is_still_damaged = count > 0 && (!repair || is_beyond_repair);
+    fc_damage_mark_put(&cli->home, is_still_damaged);
     enum fc_exit status = FC_EXIT_OK;
     if (json) {
         fc_json_end(json);
@@ -241,11 +242,11 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, struct 
                fc_cli_green(cli), fc_cli_plain(cli));
     } else {
         printf("%s%" PRIu64 " damaged%s%s\n", fc_cli_red(cli), count, fc_cli_plain(cli),
-               !repair ? "; run fedcat repair"
-               : open  ? "; data that could not be rebuilt will be fetched from peers"
-                       : "; all rebuilt");
+               is_still_damaged ? "; run fedcat repair"
+               : open           ? "; data that could not be rebuilt will be fetched from peers"
+                                : "; all rebuilt");
     }
-    return count > 0 && !repair ? FC_EXIT_FAILED : status;
+    return is_still_damaged ? FC_EXIT_FAILED : status;
 }
 
 /* -- a running node's repair ------------------------------------------------------------------- */
@@ -419,8 +420,11 @@ static enum fc_exit verify(struct fc_cli *cli, struct fc_client *client, struct 
         report(cli, fc_client_running(client) ? fresh : client, &in, input->repair);
     fc_client_close(fresh);
     fc_buf_finish(&merged);
+    /* Writing to a store that is beyond repair can crash the node. */
+    if (!repair || status != FC_EXIT_OK)
+        return status;
     uint64_t entries;
-    err = repair ? fc_reindex(cli, client, &entries) : FC_OK;
+    err = fc_reindex(cli, client, &entries);
     return err == FC_OK ? status
                         : fc_client_fail(cli, client, err, "cannot rebuild the search index");
 }
@@ -455,8 +459,9 @@ const struct fc_command fc_command_verify = {
     .name = "verify",
     .summary = "Check the database for damage (fedcat validate checks files)",
     .help =
-        "The exit status is 1 if something is damaged and --repair was not given. If a crash left "
-        "a damaged journal, --repair rolls back to the last good commit and reports what was lost.",
+        "The exit status is 1 if something is damaged and --repair was not given, or if the "
+        "database is beyond repair. If a crash left a damaged journal, --repair rolls back to the "
+        "last good commit and reports what was lost.",
     .example = "fedcat verify --repair",
     .options = options,
     .run = run,
