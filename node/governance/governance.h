@@ -23,24 +23,31 @@ struct fc_governance_input {
     struct fc_signing *open_keys; /* `keys`, if the caller has opened them already; or NULL */
     bool replaces_draft; /* no copy of the replaced file is kept */
 };
+
+/* clang-format off */
 #define FC_GOVERNANCE_OPTIONS                                                                      \
-    {"key",                                                                                        \
-     'k',                                                                                          \
-     "KEY",                                                                                        \
-     "Sign with this key: a file, or a name in keys/ (may be repeated)",                           \
-     FC_TEXTS(common.keys, common.key_count),                                                      \
-     .group = 1},                                                                                  \
-        {"out", 'o', "FILE", "Write the record to this file", FC_TEXT(common.out), .group = 1},    \
-        {"records",                                                                                \
-         0,                                                                                        \
-         "FILE",                                                                                   \
-         "Validate against the records in FILE (charters first) instead of this node's",           \
-         FC_TEXT(common.records),                                                                  \
-         .group = 1},                                                                              \
-    {                                                                                              \
-        "submit", 0, NULL, "Submit the record to this node if it has enough signatures",           \
-            FC_FLAG(common.submit), .group = 1                                                     \
-    }
+    FC_GOVERNANCE_SIGNING_OPTIONS,                                                                 \
+    {"records", 0, "FILE",                                                                         \
+     "Validate against the records in FILE (charters first) instead of this node's",               \
+     FC_TEXT(common.records), .group = 1}
+
+/* For a command that reads no records file. Earlier releases accepted --records there too, so
+ * scripts may pass it. */
+#define FC_GOVERNANCE_OPTIONS_WITHOUT_RECORDS                                                      \
+    FC_GOVERNANCE_SIGNING_OPTIONS,                                                                 \
+    {"records", 0, "FILE", "Has no effect on this command", FC_CALL(fc_governance_ignore_option),  \
+     .group = 1}
+
+#define FC_GOVERNANCE_SIGNING_OPTIONS                                                              \
+    {"key", 'k', "KEY", "Sign with this key: a file, or a name in keys/ (may be repeated)",        \
+     FC_TEXTS(common.keys, common.key_count), .group = 1},                                         \
+    {"out", 'o', "FILE", "Write the record to this file", FC_TEXT(common.out), .group = 1},        \
+    {"submit", 0, NULL, "Submit the record to this node if it has enough signatures",              \
+     FC_FLAG(common.submit), .group = 1}
+/* clang-format on */
+
+void fc_governance_ignore_option(const struct fc_option *option, const char *arg,
+                                 struct argp_state *state);
 
 /* A ledger filled from `records` (a file), or from this node, running or not. On failure the line
  * is printed and *ledger is NULL. */

@@ -107,7 +107,7 @@ static const struct fc_option options[] = {
      FC_TEXT(edit.amend)},
     {"fresh", 0, NULL, "Start from an empty rule set or list", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},
-    FC_GOVERNANCE_OPTIONS,
+    FC_GOVERNANCE_OPTIONS_WITHOUT_RECORDS,
     FC_ARGUMENT(action_name, NULL),
     FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};

@@ -264,8 +264,8 @@ const struct fc_command fc_command_records = {
     .help = "Writes a file with the charters, certificates, revocations and takedowns that this "
             "node holds. If you give a URL, they are fetched from the member's node at that URL "
             "instead. Every signature is verified.\n\n"
-            "Pass the file to the --records option of review, admit, revoke and the other "
-            "governance commands. Write a fresh file each time before you sign.",
+            "Pass the file to the --records option of review, admit, revoke, charter and cosign. "
+            "Write a fresh file each time before you sign.",
     .example = "fedcat records https://catalogue.nimbus.example -o records.fcr",
     .options = options,
     .run = run,
