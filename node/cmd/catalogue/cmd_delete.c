@@ -222,7 +222,8 @@ const struct fc_command fc_command_set_status = {
     .args = "STATUS KEY...",
     .summary = "Mark entries as active, deprecated, ended or revoked",
     .help = "A status persists until it is set again; publishing does not change it. Only active "
-            "and deprecated offers are exported and shown to connectors.",
+            "and deprecated offers appear in DCAT exports and are shown to connectors. The other "
+            "export formats also include ended and revoked offers.",
     .example = "fedcat set-status deprecated https://offers.cloud.example/compute-1",
     .options = status_options,
     .check = check_status,

@@ -529,7 +529,8 @@ const struct fc_command fc_command_import = {
             "Entries that came from other catalogues or sources are listed and kept. If you give "
             "--max-delete, they are deleted too. With --prefix, an entry from any earlier import "
             "counts as this catalogue's if, and only if, its key has that prefix. Entries that "
-            "were published in other ways are left alone.",
+            "were published in other ways are left alone. A spreadsheet deletes only entries that "
+            "came from spreadsheets, and a DCAT catalogue leaves those alone.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
     .options = options,
     .check = check,

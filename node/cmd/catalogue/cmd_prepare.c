@@ -198,7 +198,7 @@ const struct fc_command fc_command_prepare = {
 
 static const struct fc_option sign_options[] = {
     {"out", 'o', "FILE", "Write the signed delta to this file", FC_TEXT(out)},
-    FC_PUBLISHER_OPTIONS,
+    FC_PUBLISHER_OPTIONS_DESCRIBED("Sign with keys/feed-NAME.key (default: the node's operator)"),
     FC_ARGUMENT(file, NULL),
     {0}};
 

@@ -1050,7 +1050,7 @@ const struct fc_command fc_command_search = {
             "have all the words, entries with some of them fill the rest of the page. Write a AND "
             "b to require both words, a OR b for either, and NOT a or -a to exclude a word. Write "
             "\"in quotes\" for an exact phrase, stor* for a prefix, and wrod~ to tolerate typos. "
-            "If the query begins with a minus, put -- before it.\n\n"
+            "If any argument begins with a minus, put -- before the query.\n\n"
             "Results are sorted by relevance. For another order, add sort:monthly, sort:price, "
             "sort:name, sort:modified, or a quantity such as sort:ram. A minus reverses these "
             "orders, as in sort:-monthly. sort:newest and sort:oldest go by arrival at this node. "

@@ -31,7 +31,9 @@ static const struct fc_option options[] = {
      "With rotate: do not carry this decision over, which undoes it; needs --allow-lapse (may be "
      "repeated)",
      FC_TEXTS(omit, omit_count)},
-    {"quorum", 0, "N", "With rotate: signatures required for later changes of the charter",
+    {"quorum", 0, "N",
+     "With rotate: signatures required for later changes of the charter (default: unchanged, or "
+     "more than half if the number of governors changes)",
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
     {"admit", 0, "N", "With rotate: signatures required to admit, revoke and take down",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},

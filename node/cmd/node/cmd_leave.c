@@ -371,8 +371,9 @@ const struct fc_command fc_command_leave = {
     .help = "The command asks for confirmation. It then pauses the participant's sources, deletes "
             "its entries, waits until a peer has received the deletion, and retires the "
             "participant's nodes. Finally, it writes a removal for the governors to sign.\n\n"
-            "The node must be running. If the command is interrupted, run it again. With --as, "
-            "only that hosted participant leaves, and the node stays in the federation.",
+            "The node must be running. If the command is interrupted, run it again. If --as names "
+            "a hosted participant, only that participant leaves, and the node stays in the "
+            "federation.",
     .example = "fedcat leave --as alpha.example",
     .options = options,
     .input = &(struct input){.reason = "left at its own request", .wait_ms = DEFAULT_WAIT_MS},

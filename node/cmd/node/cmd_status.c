@@ -326,7 +326,7 @@ struct input {
 
 static const struct fc_option status_options[] = {
     {"check", 'c', NULL,
-     "Print nothing; exit with 1 if the node is not ready, 6 if it is stopped or frozen",
+     "Print nothing; exit with 1 if the node is not ready, 6 if it is stopped or does not answer",
      FC_FLAG(check)},
     {0}};
 

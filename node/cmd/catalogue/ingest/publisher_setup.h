@@ -28,10 +28,12 @@ struct fc_publisher_options {
 
 /* clang-format off */
 #define FC_PUBLISHER_OPTIONS                                                                       \
-    {"as", 0, "NAME",                                                                              \
-     "Sign for the participant NAME, or with the key file keys/feed-NAME.key (default: the "       \
-     "node's operator)",                                                                           \
-     FC_TEXT(key.as), .group = 10},                                                                \
+    FC_PUBLISHER_OPTIONS_DESCRIBED(                                                                \
+        "Sign for the participant NAME, or with the key file keys/feed-NAME.key (default: the "    \
+        "node's operator)")
+/* For a command that opens no node, and so cannot look up a participant by its name. */
+#define FC_PUBLISHER_OPTIONS_DESCRIBED(help_for_as)                                                \
+    {"as", 0, "NAME", help_for_as, FC_TEXT(key.as), .group = 10},                                  \
     {"key", 0, "FILE", "Sign with this key file; its counter file must be in the same folder",     \
      FC_TEXT(key.key_file), .group = 10}
 

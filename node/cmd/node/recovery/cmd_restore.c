@@ -40,11 +40,11 @@ const struct fc_command fc_command_restore = {
     .name = "restore",
     .args = "[DIR | URL]",
     .summary = "Machine or database lost: restore it from a backup or a peer",
-    .help = "Restores the node from the backup in DIR. If you have no backup, name a member's URL "
-            "instead. A restored node is not ready, and serves no entries, until it has caught up "
-            "with its peers.\n\n"
+    .help = "Restores the node from the backup in DIR. If the machine is lost and you have no "
+            "backup, name a member's URL instead. A restored node is not ready, and serves no "
+            "entries, until it has caught up with its peers.\n\n"
             "If the node still has its keys, leave out --recovery. Only the store is then "
-            "restored.\n\n"
+            "restored. If it has its keys but you have no backup, run fedcat repair URL.\n\n"
             "If the machine is lost, add --recovery. The command then creates a node key, "
             "announces the new node, retires the dead one, asks the other nodes for newer versions "
             "of your feeds, and replaces the feed keys. It goes on only if more than half of the "
