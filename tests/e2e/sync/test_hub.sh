@@ -9,7 +9,10 @@ found hub
 for node in "${providers[@]}"; do add_provider hub "$node"; done
 start_all "${providers[@]}"
 eventually 120 in_sync_with hub 36
-[ "$(fc hub peers --json | jq length)" = 36 ] || fail "peers does not list all providers"
+# If a provider's first dial timed out, it may sync with the hub as a bootstrap peer, hang up, and
+# only then choose it as its hub. So the list can be short for a few seconds.
+lists_all_providers() { [ "$(fc hub peers --json | jq length)" = 36 ]; }
+eventually 60 lists_all_providers
 spreads p1 first hub "${providers[@]}"
 
 # The hub comes back with a soft limit that is too low for its providers, and a low hard limit.
