@@ -642,9 +642,9 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
     if (client && client->timed_out)
         return report_timeout(cli);
     /* The node knows the cause. The general text of FC_E_DENIED blames the certificate, that of
-     * FC_E_STALE a version, and that of FC_E_WITHHELD adds nothing. */
+     * FC_E_STALE a version, and those of FC_E_WITHHELD and FC_E_PROTECTED add nothing. */
     if (client && client->text[0] &&
-        (err == FC_E_DENIED || err == FC_E_STALE || err == FC_E_WITHHELD ||
+        (err == FC_E_DENIED || err == FC_E_STALE || err == FC_E_WITHHELD || err == FC_E_PROTECTED ||
          strstr(client->text, fc_err_text(err)))) {
         fprintf(stderr, "fedcat %s: %s: ", cli->command->name, what);
         fc_terminal_put_unwrapped(stderr, fc_span_str(client->text));

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/listed.h"
+#include "node/formats/restricted/exported.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 #include "store/util/pack.h"
@@ -195,6 +196,19 @@ static bool explain_other_xml(struct fc_span head, struct fc_error *error)
     return true;
 }
 
+/* Whether a string in the JSON text starts with "@", as JSON-LD's keywords do. An escaped quotation
+ * mark starts no string: it belongs to a document that is quoted within one. */
+static bool has_keyword(struct fc_span text)
+{
+    const uint8_t *found;
+    while ((found = memmem(text.data, text.len, "\"@", 2))) {
+        if (found == text.data || found[-1] != '\\')
+            return true;
+        text = fc_span_from(text, (size_t)(found - text.data) + 2);
+    }
+    return false;
+}
+
 /* Sets the explanation and returns true if the text is a JSON object, or an array of objects, that
  * is not JSON-LD. JSON-LD has keywords or IRIs as keys. An empty array passes, because it is a
  * valid page of results. */
@@ -203,9 +217,16 @@ static bool explain_other_json(struct fc_span text, struct fc_error *error)
     struct fc_span first = fc_ascii_begins(text, "[") ? skip_space(fc_span_from(text, 1)) : text;
     if (!fc_ascii_begins(first, "{") || !fc_ascii_begins(skip_space(fc_span_from(first, 1)), "\""))
         return false;
-    /* A keyword starts with "@", which may be written as an escape. */
-    if (fc_span_contains(text, "\"@") || fc_span_contains(text, "\\u0040") ||
-        fc_span_contains(text, "ns/dcat#"))
+    if (has_keyword(text))
+        return false;
+    if (fc_span_contains(text, "\"" FC_EXPORTED_MARKER "\"")) {
+        fc_rdf_say(error, 0, 0,
+                   "it is an export of restricted offers: use fedcat publish --for GROUP to "
+                   "publish them again");
+        return true;
+    }
+    /* The "@" of a keyword may be written as an escape. */
+    if (fc_span_contains(text, "\\u0040") || fc_span_contains(text, "ns/dcat#"))
         return false;
     if (is_json_error(text))
         return explain_error_response(text, false, error);

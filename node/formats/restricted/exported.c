@@ -2,8 +2,7 @@
 
 #include <string.h>
 
-/* The JSON member that identifies a line of an export. Its value is the format's version. */
-static const char marker[] = "fedcat_restricted_export";
+static const char marker[] = FC_EXPORTED_MARKER;
 enum { FORMAT_VERSION = 1 };
 
 enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported, struct fc_buf *out)

@@ -8,6 +8,9 @@
 #include "node/formats/restricted/offer.h"
 #include "store/util/json/json.h"
 
+/* The JSON member that identifies a line of an export. Its value is the format's version. */
+#define FC_EXPORTED_MARKER "fedcat_restricted_export"
+
 struct fc_exported_offer {
     struct fc_restricted_offer offer;
     const char *group; /* the name of the group that may read it */

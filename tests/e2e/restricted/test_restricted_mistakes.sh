@@ -68,6 +68,14 @@ refused 3 '1 could not.*reading-key import' fc one export -q --restricted --out 
 [ "$(jq -r '.error // .key' "$exported" | grep -c 'secret$\|reading-key import')" = 2 ]
 expect 3 fc one publish -q --for members "$exported" 2>&1 | grep '1 unchanged, 1 failed' >/dev/null
 refused 2 'other groups' fc one publish -q --for members - < <(jq 'select(.group) | .group = "x"' "$exported")
+# The documents in an export must not make import take it for a catalogue that has lost its entries.
+jq '.document += "http://www.w3.org/ns/dcat#"' "$exported" >"$SCRATCH/edited.json"
+for file in "$exported" "$SCRATCH/edited.json"; do
+    refused 2 'export of restricted offers.*publish --for' fc one import --max-delete 100% "$file"
+done
+jq '{document}' "$exported" >"$SCRATCH/quoted.json"
+refused 2 'JSON without an @context' fc one import --max-delete 100% "$SCRATCH/quoted.json"
+refused 2 'change it with fedcat reading-key$' fc one delete urn:fedcat:reading-key
 fc one publish -q --public - < <(jq 'select(.group)' "$exported") >/dev/null
 fc one get https://offers.example/secret | cmp - "$SCRATCH/docs/secret.json"
 rm "$exported" "$SCRATCH"/one/keys/reading-*.key
