@@ -50,3 +50,16 @@ warns '(Price): warning: "1500.25" was kept.*"1.5E+03"'
 priced 1.2 2,5E+01 | imports '1 changed' --strict
 priced 1.20 25 | imports '1 changed' --strict --dry-run
 grep -q '(Version)$' out || fail "$(cat out)"
+
+# A script that joins an amount to its currency may write the amount with an exponent.
+priced 1.2 '2E-05 EUR/hour' | imports '1 changed'
+for price in '0.00002 EUR/hour' 'EUR 2e-05/hour' '2,0E-05 €/hour' '€2e-05 per hour'; do
+    priced 1.2 "$price" | imports '1 unchanged' --strict
+done
+priced 1.2 '12.5 USD' | imports '1 changed'
+priced 1.2 '1.25E+01 USD' | imports '1 unchanged' --strict
+# "E" also stands for the euro, so these are ranges, and not tiny amounts.
+priced 1.2 '5 - 10 EUR' | imports '1 changed'
+for price in '5E-10E' '5E-10 EUR'; do
+    priced 1.2 "$price" | imports '1 unchanged' --strict
+done

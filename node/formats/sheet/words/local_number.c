@@ -100,6 +100,48 @@ static bool read_scientific(const char *text, struct number *number)
     return true;
 }
 
+/* Returns the length of the exponent that the folded text starts with, or 0. Beside a currency, an
+ * "e" may be the euro, as in the range "5e-10e". So only "e+1" and "e-05" count, which programs
+ * write and no range resembles. */
+static size_t exponent_length(const char *text)
+{
+    const bool is_positive = strncmp(text, "e+", 2) == 0 && fc_ascii_digit((uint8_t)text[2]);
+    const bool is_negative = strncmp(text, "e-0", 3) == 0 && fc_ascii_digit((uint8_t)text[3]);
+    if (!is_positive && !is_negative)
+        return 0;
+    return 2 + strspn(text + 2, "0123456789");
+}
+
+/* Reads a number with an exponent that a unit precedes or follows, as in "2e-05 eur". `start` is
+ * the first digit in `number->folded`. Returns the text after the exponent, or NULL. */
+static const char *read_scientific_part(const char *start, struct number *number)
+{
+    char text[FC_LOCAL_BYTES];
+    const size_t mantissa_len = strspn(start, "0123456789.,");
+    const size_t exponent_len = exponent_length(start + mantissa_len);
+    if (exponent_len == 0)
+        return NULL;
+    (void)snprintf(text, sizeof text, "%.*s", (int)(mantissa_len + exponent_len), start);
+    if (!read_scientific(text, number))
+        return NULL;
+    return start + mantissa_len + exponent_len;
+}
+
+/* Reads a number without an exponent into `number->digits`, and returns the text after it. */
+static const char *read_decimal(const char *start, char decimal, struct number *number)
+{
+    const char *at = read_integer(start, decimal, number->digits);
+    size_t fraction = *at == decimal ? strspn(at + 1, "0123456789") : 0;
+    size_t len = strlen(number->digits);
+    if (fraction > 0) {
+        (void)snprintf(number->digits + len, FC_LOCAL_BYTES - len, ".%.*s", (int)fraction, at + 1);
+        at += 1 + fraction;
+    } else if ((*at == ',' || *at == '.') && at[1] == '-') { /* "12,-" is a round amount */
+        at += 2;
+    }
+    return at;
+}
+
 /* Reads a number with an optional unit, which may come before or after it, but not both. */
 static bool read_number(const char *text, bool decimal_comma, struct number *number)
 {
@@ -119,15 +161,9 @@ static bool read_number(const char *text, bool decimal_comma, struct number *num
     size_t prefix_len = strcspn(folded, "0123456789");
     if (!folded[prefix_len])
         return false;
-    const char *at = read_integer(folded + prefix_len, decimal, number->digits);
-    size_t fraction = *at == decimal ? strspn(at + 1, "0123456789") : 0;
-    size_t len = strlen(number->digits);
-    if (fraction > 0) {
-        (void)snprintf(number->digits + len, FC_LOCAL_BYTES - len, ".%.*s", (int)fraction, at + 1);
-        at += 1 + fraction;
-    } else if ((*at == ',' || *at == '.') && at[1] == '-') { /* "12,-" is a round amount */
-        at += 2;
-    }
+    const char *at = read_scientific_part(folded + prefix_len, number);
+    if (!at)
+        at = read_decimal(folded + prefix_len, decimal, number);
     number->unit = fc_ascii_trim(prefix_len > 0 ? fc_span(folded, prefix_len) : fc_span_str(at));
     return prefix_len == 0 || !*at;
 }
