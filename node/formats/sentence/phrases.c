@@ -29,6 +29,20 @@ static void cover(struct coverage *coverage, size_t first, size_t count)
     }
 }
 
+/* Whether the match suggests that the sentence is in its language.
+ *
+ * A stem with any ending also fits many typing errors: "Germny" fits the Lithuanian filler "ger*".
+ * If that chose the language, the word would be dropped without a note. So inflected words that
+ * ask for nothing count only for the reader's language. */
+static bool is_evidence(const struct fc_lexicon_match *match, int readers_language)
+{
+    if (match->role == FC_ROLE_ENDING || match->role == FC_ROLE_COMPANY ||
+        match->role == FC_ROLE_LETTER)
+        return false;
+    const bool asks_for_nothing = match->role == FC_ROLE_FILLER || match->role == FC_ROLE_HOSTED;
+    return !asks_for_nothing || match->ending == 0 || match->language == readers_language;
+}
+
 /* Chooses the language that knows most words together with English, then the one that knows most
  * by itself, and then the reader's. */
 static void choose_language(struct fc_reading *reading)
@@ -36,13 +50,15 @@ static void choose_language(struct fc_reading *reading)
     struct coverage alone[FC_HEADING_LANGUAGES] = {0}, with_english[FC_HEADING_LANGUAGES] = {0};
     struct fc_lexicon_matches matches;
     const int english_index = english();
+    int readers_language = fc_heading_language(reading->request->language);
+    if (readers_language < 0)
+        readers_language = english_index;
     for (size_t i = 0; i < reading->tokens.count; i++) {
         fc_lexicon_find(&reading->tokens.items[i], reading->tokens.count - i, &matches);
         for (size_t k = 0; k < matches.count; k++) {
             const struct fc_lexicon_match *match = &matches.items[k];
             const bool is_common = match->language == FC_LANGUAGE_COMMON;
-            if (match->role == FC_ROLE_ENDING || match->role == FC_ROLE_COMPANY ||
-                match->role == FC_ROLE_LETTER)
+            if (!is_evidence(match, readers_language))
                 continue;
             for (int language = 0; language < FC_HEADING_LANGUAGES; language++) {
                 if (is_common || match->language == language)
@@ -52,9 +68,7 @@ static void choose_language(struct fc_reading *reading)
             }
         }
     }
-    int best = fc_heading_language(reading->request->language);
-    if (best < 0)
-        best = english_index;
+    int best = readers_language;
     for (int language = 0; language < FC_HEADING_LANGUAGES; language++) {
         const size_t known = with_english[language].known;
         if (known > with_english[best].known ||
