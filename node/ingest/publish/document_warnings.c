@@ -29,12 +29,23 @@ static void copy_as_one_line(char out[FC_WARNING_BYTES], const char *text)
     out[len] = '\0';
 }
 
-/* Warnings are of one kind if they are equal up to the first quotation mark, where the offending
- * value begins. */
+/* Returns the part of a warning that is the same in all warnings of its kind. That is the text
+ * before the offending value, which is in quotation marks or follows a colon. If the warning begins
+ * with the value, it is the text after the value. */
+static struct fc_span fixed_part(const char *warning)
+{
+    if (warning[0] == '"')
+        return fc_span_str(strrchr(warning, '"'));
+    const struct fc_span unquoted = fc_span(warning, strcspn(warning, "\""));
+    const char *colon = memmem(unquoted.data, unquoted.len, ": ", strlen(": "));
+    if (colon)
+        return fc_span(warning, (size_t)(colon - warning));
+    return unquoted;
+}
+
 static bool same_kind(const char *a, const char *b)
 {
-    size_t len = strcspn(a, "\"");
-    return strcspn(b, "\"") == len && memcmp(a, b, len) == 0;
+    return fc_span_eq(fixed_part(a), fixed_part(b));
 }
 
 /* Counts a warning under its kind. `document` is the document's serial number, by which each

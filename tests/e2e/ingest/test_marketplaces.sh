@@ -106,6 +106,17 @@ finds 'kind:service tmf' 11111111-2222-3333-4444-555555555555 42 7 A%201
 warns 'its local id is its key: urn:fedcat:product-offering:42'
 warns ':6: no known class'
 
+# Warnings that differ only in a key are one kind, and warnings that begin with a value may be two.
+{
+    schema='"@context":"https://schema.org","@type":"Service","name":"Keyless"'
+    for i in $(seq 30); do echo "{$schema,\"url\":\"https://keyless.example/$i\"}"; done
+    echo "{$schema,\"@id\":\"urn:x:soon\",\"dateModified\":\"soon\"}"
+    echo "{$schema,\"@id\":\"urn:x:many\",\"additionalProperty\":{\"propertyID\":\"vcpu\",\"value\":\"plenty\"}}"
+} | publishes
+warns ':1 and 29 more: no id that is an IRI'
+warns ':31: "soon" is not a date'
+warns ':32: "plenty" is not understood'
+
 # An empty entry is named, even after many other warnings, and inside a credential.
 {
     for i in $(seq 25); do echo "{\"@context\":\"https://c.example/$i\",\"id\":\"urn:x:c$i\",\"type\":\"Dataset\",\"title\":\"C\"}"; done
