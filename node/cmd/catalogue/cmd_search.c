@@ -1009,7 +1009,8 @@ static bool is_word_left_out(const char *arg)
     uint32_t facets = 0;
     if (arg[0] != '-' || !isalpha((unsigned char)arg[1]) || !isalpha((unsigned char)arg[2]))
         return false;
-    return arg[1] != 'x' && !(arg[1] == 'f' && fc_search_facets(fc_span_str(arg + 2), &facets, &facets));
+    /* Only -f can have a value that begins with a letter. A cursor after -x begins with a digit. */
+    return !(arg[1] == 'f' && fc_search_facets(fc_span_str(arg + 2), &facets, &facets));
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)

@@ -89,6 +89,7 @@ for mode in running stopped; do
     told 'no letter or digit' '???'
     told 'only the text before character' "$(seq -s ' ' 100000 101000)"
     refused 2 '"-beta" looks like an option: put -- before' fc solo search storage -beta
+    refused 2 '"-xml" looks like an option' fc solo search storage -xml # -x is short for --next
 done
 
 # what changes is found as it is now
