@@ -89,6 +89,18 @@ static bool carries_rules(const struct fc_message_entry *entry)
     return fc_carrier_piece(entry->entry.key, &piece);
 }
 
+/* A feed that has no version yet is missing from the store, and counts as empty. */
+static enum fc_err list_entries(const struct fc_publisher *publisher,
+                                enum fc_err (*each)(void *ctx,
+                                                    const struct fc_message_entry *entry),
+                                void *ctx)
+{
+    enum fc_err err = fc_client_entries_all(publisher->client, &publisher->participant, each, ctx);
+    if (err == FC_E_MISSING)
+        return FC_OK;
+    return err;
+}
+
 static enum fc_err count_entry(void *ctx, const struct fc_message_entry *entry)
 {
     uint64_t *count = ctx;
@@ -100,7 +112,7 @@ static enum fc_err count_entry(void *ctx, const struct fc_message_entry *entry)
 enum fc_err fc_withdraw_count_entries(const struct fc_publisher *publisher, uint64_t *count)
 {
     *count = 0;
-    return fc_client_entries_all(publisher->client, &publisher->participant, count_entry, count);
+    return list_entries(publisher, count_entry, count);
 }
 
 static enum fc_err collect_key(void *ctx, const struct fc_message_entry *entry)
@@ -142,8 +154,7 @@ enum fc_exit fc_withdraw_entries(struct fc_cli *cli, struct fc_publisher *publis
     struct key_list keys = {0};
     /* This also allows deleting the entries that hold groups and the reading key. */
     publisher->forces = true;
-    enum fc_err err =
-        fc_client_entries_all(publisher->client, &publisher->participant, collect_key, &keys);
+    enum fc_err err = list_entries(publisher, collect_key, &keys);
     if (err == FC_OK)
         err = delete_keys(publisher, &keys, deleted);
     fc_buf_finish(&keys.bytes);

@@ -205,9 +205,11 @@ static bool is_behind(const char *path, struct fc_replica *replica, struct fc_fe
     bool erased = fc_counter_is_erased(last);
     const struct fc_hash previous = fc_counter_previous_head(last);
     fc_counter_close(counter);
-    if (fc_ledger_participant(fc_replica_ledger(replica), &out->participant, &owner) == FC_OK &&
-        owner.certificate->certificate.incarnation > fc_version_incarnation(out->last_signed)) {
-        return false; /* the feed was recovered since */
+    if (fc_ledger_participant(fc_replica_ledger(replica), &out->participant, &owner) == FC_OK) {
+        if (owner.certificate->certificate.incarnation > fc_version_incarnation(out->last_signed))
+            return false; /* the feed was recovered since */
+        if (owner.revocation && owner.revocation->revocation.mode == FC_REVOKE_REMOVE)
+            return false; /* every node has dropped the feed, so no peer will send it */
     }
     if (fc_replica_highest_head(replica, &out->participant, &out->stored, &hash) != FC_OK)
         out->stored = 0;

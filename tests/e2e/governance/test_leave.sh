@@ -45,6 +45,11 @@ fc one review alpha.fcr "${both[@]}" --yes | grep "remove all entries of Alpha" 
 fc one review applications.fcr </dev/null 2>/dev/null | grep "signing lifts the revocation" >/dev/null
 removed() { leave --as alpha.example --yes | grep -q "already been removed"; }
 eventually 60 removed
+# Its key has signed versions that the node has now dropped, but nobody should wait for those.
+stop two
+start two
+eventually 60 same_digest one two
+grep "cannot sign for" two.log && fail "the removed participant's feed counts as behind"
 
 leave --yes --json >out 2>err
 [ ! -s err ] || fail "$(cat err)"
@@ -67,3 +72,8 @@ cp -p alice.key one/keys/governor-alice.key
 expect 5 fc one leave --yes 2>err
 grep -q "last hub" err
 grep -q "governor-alice.key is a current governor's key" err
+
+# a member whose feed has no version yet
+fc brief setup --federation Brief --name Brief --country FR --url https://brief.example \
+    --address none </dev/null >/dev/null 2>&1
+fc brief leave --yes --force --json 2>err | jq -e '.deleted == 0 and .file' >/dev/null || fail "$(cat err)"
