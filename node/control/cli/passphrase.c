@@ -106,6 +106,11 @@ static enum fc_err from_terminal(struct fc_cli *cli, const char *prompt, bool co
                                  struct fc_buf *out)
 {
     int tty = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
+    /* With --passphrase-file, only the new passphrase of a sealed key is still asked for. */
+    if (tty < 0 && cli->passphrase_file) {
+        return refuse(cli, "the new passphrase must be typed, but there is no terminal to prompt "
+                           "on: run this command at a terminal");
+    }
     if (tty < 0) {
         return refuse(cli, "a passphrase is required, but there is no terminal to prompt on: use "
                            "--passphrase-file");

@@ -39,6 +39,13 @@ const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger
     return NULL;
 }
 
+static void count_node(void *ctx, const struct fc_node *node)
+{
+    size_t *count = ctx;
+    (void)node;
+    (*count)++;
+}
+
 bool fc_revocation_operator_has_left(const struct fc_ledger *ledger, const struct fc_key *key)
 {
     const struct fc_descriptor *retired_descriptor = NULL;
@@ -55,14 +62,15 @@ bool fc_revocation_operator_has_left(const struct fc_ledger *ledger, const struc
             retired_descriptor = &held->descriptor;
     }
 
-    /* Its operator has not left if it has announced any node that is not retired. */
-    for (size_t i = 0; i < fc_ledger_record_count(ledger) && retired_descriptor; i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        if (held->record.type == FC_RECORD_DESCRIPTOR && !held->descriptor.retired &&
-            fc_hash_eq(&held->descriptor.participant, &retired_descriptor->participant))
-            return false;
-    }
-    return retired_descriptor != NULL;
+    if (!retired_descriptor)
+        return false;
+
+    /* Its operator has not left while it claims another node. The ledger also keeps descriptors
+     * that a recovery has voided, so the records alone do not tell. */
+    size_t claimed = 0;
+    const enum fc_err err =
+        fc_ledger_claimed_nodes(ledger, &retired_descriptor->participant, count_node, &claimed);
+    return err == FC_OK && claimed == 0;
 }
 
 static bool has_hex_prefix(const uint8_t id[32], const char *prefix)

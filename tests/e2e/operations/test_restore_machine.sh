@@ -12,6 +12,8 @@ to_safe a
 printf 'a long passphrase\n' | (umask 077; cat >"$SCRATCH/pass")
 fc a key seal "$SCRATCH/safe-a/recovery-operator.key" --passphrase-file "$SCRATCH/pass"
 export FEDCAT_PASSPHRASE_FILE=$SCRATCH/pass
+expect 1 setsid --wait "$FEDCAT" key seal "$SCRATCH/safe-a/recovery-operator.key" 2>"$SCRATCH/said"
+grep -q "new passphrase must be typed" "$SCRATCH/said" || fail "$(cat "$SCRATCH/said")"
 put a erased
 fc a token new shop --any >/dev/null
 fc a grant add "$(printf '%064d' 1)" --participant Tenant --read
@@ -99,3 +101,8 @@ eventually 60 same_digest hub a
 for name in later hosted-new last very-last; do holds hub $name; done
 [ "$(fc a node | wc -l)" = 1 ] || fail "a dead node was not retired"
 all_ok hub
+
+# The nodes that were replaced do not count, so leaving is not mistaken for a theft.
+fc a leave --yes --force >"$SCRATCH/out" 2>&1 || fail "$(cat "$SCRATCH/out")"
+fc a status >"$SCRATCH/out" || true
+grep -q "^operator *has left" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
