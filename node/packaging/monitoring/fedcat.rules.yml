@@ -13,7 +13,7 @@ groups:
           description: "The node is stopped or cannot be reached: journalctl --unit fedcat"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatdown
       - alert: FedcatAlone
-        expr: fedcat_open_peers == 0 and fedcat_participants > 1
+        expr: fedcat_open_peers == 0 and fedcat_participants > 1 unless on (job, instance) fedcat_condition{name="no_peers"} == 0
         for: 15m
         labels: {severity: warning}
         annotations:
