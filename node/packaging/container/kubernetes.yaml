@@ -44,7 +44,8 @@ spec:
               find . -mindepth 1 -name lost+found -prune -o ! -type l -uid "`id -u`" \
                 -perm /g=rwx -exec chmod g-rwx {} +
               # Wait until `fedcat setup` or `fedcat join` has entered a federation.
-              if [ ! -s bootstrap.json ]; then
+              # A node does not need the file again once `fedcat repair` has set it aside.
+              if [ ! -s bootstrap.json ] && [ ! -e bootstrap.json.damaged ]; then
                 until [ -s bootstrap.json ]; do sleep 2; done
                 sleep 5
               fi

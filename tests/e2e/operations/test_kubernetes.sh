@@ -59,6 +59,13 @@ for round in first second; do
     stop pod
 done
 
+# The pod also starts after `repair` has set a damaged bootstrap.json aside.
+: >pod/bootstrap.json
+fc pod repair --yes >/dev/null 2>&1
+start_pod
+eventually 60 ready
+stop pod
+
 # A restarted hub is not ready until its only peer, which it cannot dial, reaches it. A private node
 # answers the probe too.
 start_pod
