@@ -1,5 +1,6 @@
 /* Node-link JSON, as NetworkX, D3 and TopoHub write it: "nodes", and "links" or "edges". */
 #include <jansson.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "sim/import/builder.h"
@@ -93,6 +94,20 @@ static void read_edge(struct fc_builder *builder, json_t *object, size_t positio
     }
 }
 
+/* The builder takes the graph's attributes as text, in which true is 1, as in GML. */
+static void set_graph_attribute(struct fc_builder *builder, const char *name, const json_t *value)
+{
+    char number[32];
+    if (json_is_string(value)) {
+        fc_builder_set_graph_text(builder, name, json_string_value(value));
+    } else if (json_is_boolean(value)) {
+        fc_builder_set_graph_text(builder, name, json_is_true(value) ? "1" : "0");
+    } else if (json_is_number(value)) {
+        (void)snprintf(number, sizeof number, "%.15g", json_number_value(value));
+        fc_builder_set_graph_text(builder, name, number);
+    }
+}
+
 static void read_document(struct fc_builder *builder, json_t *root)
 {
     json_t *nodes = json_object_get(root, "nodes"), *edges = json_object_get(root, "links"), *value;
@@ -113,8 +128,7 @@ static void read_document(struct fc_builder *builder, json_t *root)
         builder->directed = json_is_true(value) ? FC_YES : FC_NO;
     json_object_foreach(json_object_get(root, "graph"), key, value)
     {
-        if (json_is_string(value))
-            fc_builder_set_graph_text(builder, key, json_string_value(value));
+        set_graph_attribute(builder, key, value);
     }
 
     for (size_t i = 0; i < json_array_size(nodes) && builder->err == FC_OK; i++) {

@@ -248,6 +248,10 @@ static void graphs_with_attributes_are_read(void **state)
          "\"links\": [{\"source\": 0, \"target\": 1, \"latency\": \"2 ms\"}]}",
          "json: a-b=2000", "invalid-coordinates"},
         {"{\"nodes\": []}", "needs an array"},
+        /* An attribute of the graph may be a number or a boolean, as in GML and GraphML. */
+        {"{\"graph\": {\"hop_us\": -1}, \"nodes\": [1, 2], \"links\": []}", "hop_us"},
+        {"{\"graph\": {\"whole\": true, \"latency_us\": 777}, \"nodes\": [1, 2], \"links\": []}",
+         "json:", ""},
         {"?SNDlib native format; type: network; version: 1.0\nNODES (\n a ( 0 0 )\n b ( 1 0 )\n)\n"
          "LINKS (\n L ( a b ) 40.0 0 0 0 ( 1 2 )\n)\nDEMANDS (\n D ( a b ) 1 2 UNLIMITED\n)\n",
          "sndlib: a-b=1835@40",
