@@ -122,7 +122,8 @@ static bool send_on_full_node(struct fc_module_node *node, uint32_t peer,
         return node->spread.push(node->spread.ctx, &key, node->arrival,
                                  next_hop_count(node, packet->message));
     /* Any other way of sending needs a light node, so this call ends the run with an error. */
-    return require_light_node(node, "sending other than by fedcat_forward within on_message");
+    return require_light_node(node, "any sending but a fedcat_forward of the arriving message "
+                                    "within on_message");
 }
 
 static bool require_valid_packet(struct fc_module_node *node, const struct fedcat_packet *packet)

@@ -590,7 +590,8 @@ static const struct fc_field fault_fields[] = {
      .max = LOSS_PPM_MAX,
      .of = GOES_WITH(FC_WITH_LOSS | FC_WITH_QUALITY),
      .needed_by = GOES_WITH(FC_WITH_LOSS),
-     .help = "Share of messages lost on the nodes' links, or on each edge"},
+     .help = "Share of messages lost on the nodes' links, or on each edge. A `loss` fault must "
+             "have this key"},
     {.name = "latency",
      TIME(FAULT, latency_us),
      .min = 1,

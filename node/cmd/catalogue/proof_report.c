@@ -347,8 +347,9 @@ static void print_text(struct fc_cli *cli, const struct fc_proof_report *report,
 
     printf("  charter        ");
     fc_terminal_put(stdout, proof->charter_name, FC_TEXT_BYTES_MAX, false);
-    printf(", version %" PRIu64 "; certificate signed by %u governors\n", proof->charter_version,
-           proof->certificate_signatures);
+    printf(", version %" PRIu64 "; certificate signed by %u %s\n", proof->charter_version,
+           proof->certificate_signatures,
+           proof->certificate_signatures == 1 ? "governor" : "governors");
     print_receipts(report);
     print_governance(report);
 

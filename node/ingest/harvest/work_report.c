@@ -104,9 +104,10 @@ static void explain_unconfirmed_mirror(struct fc_harvest_work *work)
                      list->records, effect);
     else if (work->deletion.too_many)
         fc_error_set(&work->error, FC_OK,
-                     "%" PRIu64 " rows are absent, too many to end automatically, %s. If that is "
+                     "%" PRIu64 " %s absent, too many to end automatically, %s. If that is "
                      "right, run: fedcat source run %s --max-delete %" PRIu64,
-                     list->kept_rows, effect, work->source->name, list->kept_rows);
+                     list->kept_rows, list->kept_rows == 1 ? "row is" : "rows are", effect,
+                     work->source->name, list->kept_rows);
     else
         fc_error_clear(&work->error);
 }

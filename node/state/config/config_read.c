@@ -353,7 +353,7 @@ static enum fc_err read_number(struct reader *reader, const struct fc_yaml_node 
     if (!is_never && !parse_number(node->text, field->kind == SECONDS, &value)) {
         return fail(reader, node->line, "%s: '%s' is not %s", field->name, excerpt_of(node).text,
                     field->kind == SECONDS
-                        ? "a duration in whole seconds, such as 90, 90 s, 2 min, 1 h or 2 d"
+                        ? "a duration in whole numbers, such as 90, 90 s, 2 min, 1 h or 2 d"
                         : "a whole number; use digits only, such as 1024");
     }
     if (value > field->max) {

@@ -209,7 +209,7 @@ void fc_query_note_towns(const struct fc_query *query, struct fc_query_fault *no
             (void)snprintf(
                 note->text, sizeof note->text,
                 "near: several towns are called \"%.*s\", and this is the largest, in %s: for "
-                "another, add its country in brackets, or give coordinates",
+                "another, give its coordinates, or its country in brackets if that differs",
                 len, circle.name.data, circle.town.country);
         }
     }

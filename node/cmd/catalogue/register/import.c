@@ -140,9 +140,9 @@ static bool report_absent_and_waiting(const struct output *output)
     const bool has_kept = output->import->limit && result->kept > 0;
     if (result->too_many)
         fc_cli_warn(output->cli,
-                    "%" PRIu64 " rows are absent, too many to end. If that is right, add "
+                    "%" PRIu64 " %s absent, too many to end. If that is right, add "
                     "--max-delete %" PRIu64,
-                    result->kept, result->kept);
+                    result->kept, result->kept == 1 ? "row is" : "rows are", result->kept);
     else if (has_kept)
         fc_cli_warn(output->cli,
                     "absent rows that still count, because the list has errors or gaps: %" PRIu64,
