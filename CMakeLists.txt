@@ -1,8 +1,10 @@
-cmake_minimum_required(VERSION 3.25)
+# fedcat targets GCC 16 and CMake 4.4. It accepts older ones only because its packages for Debian 12
+# and 13 are built with those releases' own tools.
+cmake_minimum_required(VERSION 3.25...4.4)
 project(fedcat VERSION 0.7.0 LANGUAGES C
         DESCRIPTION "A peer of a federated catalogue without an operator in the middle")
 
-set(CMAKE_C_STANDARD 11)
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -94,6 +96,10 @@ target_compile_options(fc_options INTERFACE
     $<$<BOOL:${FEDCAT_WERROR}>:-Werror>
     # GCC 12 keeps an array's element in a register across a call that changes it (test_kv_mem).
     $<$<C_COMPILER_ID:GNU>:-fno-ipa-modref>)
+if(CMAKE_C_COMPILER_ID STREQUAL GNU AND CMAKE_C_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
+    # Otherwise "= {0}" clears only the first member of a union (test_initialisers).
+    target_compile_options(fc_options INTERFACE -fzero-init-padding-bits=unions)
+endif()
 if(FEDCAT_SANITIZE)
     target_compile_options(fc_options INTERFACE -fsanitize=address,undefined
                            -fno-sanitize-recover=all -fno-omit-frame-pointer -gline-tables-only)

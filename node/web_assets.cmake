@@ -1,7 +1,7 @@
 # Lists the files of the page for node/http/i18n/files.c, and writes the page itself with the version of them all
 # in its links: a file of one version is never asked for by a page of another.
 #   cmake -D WEB=... -D EUROPE=... -D TABLES=... -D OUT=... -P web_assets.cmake
-cmake_minimum_required(VERSION 3.18)
+cmake_minimum_required(VERSION 3.25...4.4)
 set(types_html "text/html; charset=utf-8")
 set(types_css "text/css; charset=utf-8")
 set(types_js "text/javascript; charset=utf-8")

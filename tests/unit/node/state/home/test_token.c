@@ -160,7 +160,7 @@ static void names_and_numbers_are_bounded(void **state)
     char *directory = fc_home_path(home, "tokens");
     int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     for (int i = 1; i < FC_TOKENS_MAX; i++) { /* links, which are quick to make */
-        char first[16];
+        char first[24];
         snprintf(name, sizeof name, "t%d.token", i);
         snprintf(first, sizeof first, "t%d.token", (i - 1) / 1000 * 1000 + 1);
         if (strcmp(name, first) == 0)
