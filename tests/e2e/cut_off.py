@@ -17,16 +17,16 @@ def read_frame(source: socket.socket) -> bytes:
     return head and head + source.recv(int.from_bytes(head, "big"), socket.MSG_WAITALL)
 
 
-def relay(listener: socket.socket, node_path: str, pid: int, frames: int) -> bool:
+def relay(listener: socket.socket, node_path: str, process: subprocess.Popen, frames: int) -> bool:
     """Passes on so many of the node's responses. False: the command needed no more."""
     other: dict[socket.socket, socket.socket] = {}
     nodes = set()
     with contextlib.ExitStack() as stack:
-        ended = stack.enter_context(open(os.pidfd_open(pid), "rb"))
-        while True:
-            ready = select.select([ended, listener, *other], [], [])[0][0]
-            if ready is ended:
-                return False
+        while process.poll() is None:  # not every build of Python has pidfd_open to wait with
+            readable = select.select([listener, *other], [], [], 0.02)[0]
+            if not readable:
+                continue
+            ready = readable[0]
             if ready is listener:
                 client = stack.enter_context(listener.accept()[0])
                 node = stack.enter_context(socket.socket(socket.AF_UNIX))
@@ -40,6 +40,7 @@ def relay(listener: socket.socket, node_path: str, pid: int, frames: int) -> boo
                 return True
             else:
                 other[ready].sendall(frame)
+    return False
 
 
 def main(home: str, command: list[str]) -> None:
@@ -52,7 +53,7 @@ def main(home: str, command: list[str]) -> None:
             listener.listen()
             with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                   stderr=subprocess.STDOUT, text=True) as process:
-                cut = relay(listener, node_path, process.pid, frames)
+                cut = relay(listener, node_path, process, frames)
                 output = process.communicate()[0]
         if cut:
             print(process.returncode, output.strip().replace("\n", " | "))

@@ -25,6 +25,7 @@ CLANG_TIDY = "clang-tidy-19"
 SETTINGS = (".clang-tidy", "tests/.clang-tidy")
 INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|(\w+))', re.MULTILINE)
 NOISE = re.compile(r"\d+ warnings? (generated|treated)|Suppressed |\[\d+/\d+\] Processing ")
+GCC_ONLY_OPTIONS = ("-fno-ipa-modref", "-fzero-init-padding-bits=unions")  # clang refuses them
 GENERATED = "(generated)"  # stands for an included file that is not in the source tree
 BATCH_FILES = 8  # starting clang-tidy takes a third as long as checking a file
 # The path analysis' limit for each function. With clang's default, a few files take most of the
@@ -66,6 +67,14 @@ def digest_of(file: str) -> str:
     return hashlib.sha256(Path(file).read_bytes()).hexdigest()
 
 
+def common_length(path: str, other: str) -> int:
+    """The number of characters with which both paths begin."""
+    for index, (first, second) in enumerate(zip(path, other)):
+        if first != second:
+            return index
+    return min(len(path), len(other))
+
+
 def needing_analysis(files: list[str], release: str | None) -> set[str]:
     """The files that differ from the release's, and for each header that does, one file that
     includes it. Analysing all of those would let one edit double the linter's time. Without a
@@ -85,7 +94,7 @@ def needing_analysis(files: list[str], release: str | None) -> set[str]:
     covered = set[str]().union(*(inputs[file] for file in edited))
     for header in sorted(set[str]().union(*inputs.values()) - same - covered):
         users = [file for file in files if header in inputs[file]]
-        edited.add(max(users, key=lambda it: len(os.path.commonprefix([it, header]))))
+        edited.add(max(users, key=lambda it: common_length(it, header)))
     return edited
 
 
@@ -116,9 +125,10 @@ class Checker:
         nearest one. clang-tidy's own guess would break the added arguments."""
         path = os.path.abspath(file)
         near = self.commands.get(path) or max(
-            self.commands.values(), key=lambda it: len(os.path.commonprefix([it["file"], path])))
-        command = near["command"].replace(" -fno-ipa-modref", "")  # clang does not know it
-        arguments = shlex.split(command[:command.rindex(" -o ")])
+            self.commands.values(), key=lambda it: common_length(it["file"], path))
+        command = near["command"]
+        arguments = [it for it in shlex.split(command[:command.rindex(" -o ")])
+                     if it not in GCC_ONLY_OPTIONS]
         arguments += ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={self.nodes_max}"]
         if file in self.headers:  # its inline functions are used by the files that include it
             arguments += ["-Wno-unused-function", "-Wno-unneeded-internal-declaration"]
