@@ -71,10 +71,12 @@ def summary(took_ms, refused):
 def main():
     arguments, command = sys.argv[1:4], sys.argv[4:]
     requests = (publish, status, search)
-    begun_by_all = multiprocessing.Barrier(len(requests) + 1)
-    ended, results = multiprocessing.Event(), multiprocessing.Queue()
+    # The workers inherit this process's state. Since Python 3.14 that is no longer the default.
+    forking = multiprocessing.get_context("fork")
+    begun_by_all = forking.Barrier(len(requests) + 1)
+    ended, results = forking.Event(), forking.Queue()
     for request in requests:
-        multiprocessing.Process(
+        forking.Process(
             target=ask, args=(request, arguments, begun_by_all, ended, results), daemon=True
         ).start()
     begun_by_all.wait()
