@@ -19,4 +19,7 @@ jobs:
           fetch-depth: 0 # releases are built from the history
           path: fedcat # git refuses the workspace itself, which another user owns
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2 # the tests install Node.js and actionlint with it
+        with:
+          init-shell: none
       - run: fedcat/.ci/run

@@ -1,6 +1,5 @@
 /* "My offers": forms, editing, sheets and sources, on one node. */
 import assert from "node:assert/strict";
-import { webcrypto } from "node:crypto";
 import { once } from "node:events";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import http from "node:http";
@@ -11,7 +10,6 @@ import { documentOf } from "../../node/web/account/offers/patch.js";
 import { SHEET_PROBLEMS } from "../../node/web/account/offers/sheet_problems.js";
 import { eventually, fixture, phone } from "./account_fixture.mjs";
 
-globalThis.crypto ??= webcrypto;
 const DCT = "http://purl.org/dc/terms/", DCAT = "http://www.w3.org/ns/dcat#", FOAF = "http://xmlns.com/foaf/0.1/", SCHEMA = "https://schema.org/";
 const f = await fixture({ quotas: ["--quota-entries=40", "--quota-ops=10"] }), [node] = f.nodes, token = node.token("--participant", node.name);
 const own = `/v1/account/participants/${node.participant}`, entries = `/v1/participants/${node.participant}/entries`;
@@ -470,7 +468,7 @@ async function placeAndLicence(page) {
     ["Österreich", "Passau", "Deutschland", "https://sws.geonames.org/2950159/"]);
 }
 
-const govern = (...args) => node.run(...args, "--key", node.governorKey, "--passphrase-file", f.passphraseFile, "--submit", "--out", path.join(f.scratch, `${webcrypto.randomUUID()}.fcr`));
+const govern = (...args) => node.run(...args, "--key", node.governorKey, "--passphrase-file", f.passphraseFile, "--submit", "--out", path.join(f.scratch, `${crypto.randomUUID()}.fcr`));
 const publishSheet = async (csv) => api("POST", `${own}/sheet?plan=${(await api("POST", `${own}/sheet/preview`, csv)).plan}`, csv);
 const hitOf = (words) => eventually(async () => (await api("GET", `/v1/search?q=${words}`)).hits[0]);
 async function mainText(page, address, ready = "main h1") {

@@ -31,7 +31,7 @@ export async function startIdentityProvider({ secret, redirects, keys, users }) 
   }
   restart();
   function stop() {
-    server.close(); /* returns nothing in Node.js 18, which Debian 12 has */
+    server.close();
     server.closeAllConnections();
   }
   const running = { issuer, keyFetches: 0, restart, stop };

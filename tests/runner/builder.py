@@ -17,18 +17,26 @@ INSTALLING = threading.Lock()  # apt runs only once at a time
 BUILDING = {build: threading.Lock() for build in (PLAIN, ADDRESSES, THREADS)}  # each has one log
 
 
+def run_installer(*command: str) -> float:
+    """Returns its processor time. It keeps the terminal, where sudo may ask for a password."""
+    child = subprocess.Popen(command)
+    _, status, usage = os.wait4(child.pid, 0)
+    child.returncode = os.waitstatus_to_exitcode(status)
+    if child.returncode != 0:
+        raise StepFailed("installing packages", "see the installer's lines above")
+    cpu_s: float = usage.ru_utime + usage.ru_stime
+    return cpu_s
+
+
 def install(sections: list[str]) -> Cost:
-    """It keeps the terminal, where sudo may ask for a password."""
     if not sections:
         return Cost(0, 0)
     with INSTALLING, stage(f"checking and installing packages ({', '.join(sections)})"):
         start = time.monotonic()
-        child = subprocess.Popen(["node/install-packages", *sections])
-        _, status, usage = os.wait4(child.pid, 0)
-        child.returncode = os.waitstatus_to_exitcode(status)
-    if child.returncode != 0:
-        raise StepFailed("installing packages", "see apt's lines above")
-    return Cost(usage.ru_utime + usage.ru_stime, time.monotonic() - start)
+        cpu_s = run_installer("node/install-packages", *sections)
+        if "node" in sections:
+            cpu_s += run_installer("tests/tools/install_node")
+    return Cost(cpu_s, time.monotonic() - start)
 
 
 def build_targets(processes: Processes, build: Build, *arguments: str) -> Cost:

@@ -1,12 +1,10 @@
 // A second implementation of "Restricted offers" in docs/reference/protocol.md, on npm's jose.
 import assert from "node:assert/strict";
-import { createCipheriv, createDecipheriv, createHash, createPrivateKey, webcrypto } from "node:crypto";
+import { createCipheriv, createDecipheriv, createHash, createPrivateKey } from "node:crypto";
 
 import { decodeMulti, encode } from "@msgpack/msgpack";
-import { blake2b } from "@noble/hashes/blake2";
+import { blake2b } from "@noble/hashes/blake2.js";
 import { FlattenedEncrypt, generalDecrypt, importJWK } from "jose";
-
-globalThis.crypto ??= webcrypto; // Node.js 18
 
 const ECDH = "ECDH-ES+A256KW";
 const base64url = (bytes) => Buffer.from(bytes).toString("base64url");

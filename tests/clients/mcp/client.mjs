@@ -80,7 +80,7 @@ async function checkProtocol({ client, tools }) {
     "-H", "Origin: http://other.example", "-d", JSON.stringify(ping), url.href]).toString(), "403");
 }
 
-// The SDK's client for this revision needs Node.js 20, which Debian 12 lacks.
+// Sent by hand, because most of these requests are wrong in ways that no SDK's client allows.
 async function checkStatelessRevision() {
   const revision = "2026-07-28", meta = "io.modelcontextprotocol/";
   const ask = (method, params, headers, version = revision) => post(

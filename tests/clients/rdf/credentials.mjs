@@ -2,11 +2,9 @@
 // under test (noble-curves for Ed25519 and ECDSA, forge for RSA), right ones and wrong ones.
 //   node credentials.mjs >../../vectors/credentials.json
 // End-to-end tests use some of them with the real clock, so keep future dates far ahead.
-import { ed25519 } from '@noble/curves/ed25519';
-import { p256 } from '@noble/curves/p256';
-import { p384 } from '@noble/curves/p384';
-import { p521 } from '@noble/curves/p521';
-import { SDJwtInstance } from '@sd-jwt/core';
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { p256, p384, p521 } from '@noble/curves/nist.js';
+import { SdJwtInstance } from '@sd-jwt/core';
 import forge from 'node-forge';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -50,7 +48,7 @@ function certificate(pair, name) {
 }
 
 const ecdsa = (input, bits) => curves[bits][0].sign(Buffer.from(input), curves[bits][1],
-  { prehash: true }).toCompactRawBytes();
+  { prehash: true });
 const pkcs1 = (input, md) =>
   Buffer.from(rsa.privateKey.sign(md.create().update(input, 'utf8')), 'binary');
 function pss(input, md, salt, pair = rsa) {
@@ -61,7 +59,7 @@ function pss(input, md, salt, pair = rsa) {
 // Signers: the bytes that are signed in, the signature out.
 const sign = {
   EdDSA: (input) => ed25519.sign(Buffer.from(input), seed(1)),
-  ES256: (input) => p256.sign(Buffer.from(input), seed(2), { prehash: true }).toCompactRawBytes(),
+  ES256: (input) => p256.sign(Buffer.from(input), seed(2), { prehash: true }),
   PS256: (input, pair = rsa, salt = 32) => pss(input, forge.md.sha256, salt, pair),
   PS384: (input) => pss(input, forge.md.sha384, 48),
   PS512: (input) => pss(input, forge.md.sha512, 64),
@@ -311,7 +309,7 @@ add('a small RSA key', 'not verifiable here', jwt(head('PS256', `${web}#small`),
 add('an unknown curve', 'not verifiable here', jwt(head('ES256', `${web}#curve`), vc),
   'not known here');
 add('ES256 as DER', 'wrong', jwt(head('ES256', `${web}#ec`), vc,
-  (input) => p256.sign(Buffer.from(input), seed(2), { prehash: true }).toDERRawBytes()),
+  (input) => p256.sign(Buffer.from(input), seed(2), { prehash: true, format: 'der' })),
   'not that key');
 add('ES256 with r and s zero', 'wrong', jwt(head('ES256', `${web}#ec`), vc,
   () => new Uint8Array(64)), 'not that key');
@@ -352,7 +350,7 @@ add('an envelope of another kind', 'not verifiable here', { ...envelope(good),
 
 // SD-JWTs
 let salt = 0;
-const selective = new SDJwtInstance({
+const selective = new SdJwtInstance({
   signer: async (data) => b64u(sign.EdDSA(data)), signAlg: 'EdDSA', hashAlg: 'sha-256',
   hasher: async (data, alg) => new Uint8Array(createHash(alg.replace('-', '')).update(data).digest()),
   saltGenerator: async () => `salt${(salt += 1)}`,

@@ -3,13 +3,10 @@
 //   node strict.mjs NODE_URL STORE_PORT NODE_PID, in the folder that has the node's home "one"
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { webcrypto } from "node:crypto";
 import fs from "node:fs";
 import http from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import oxigraph from "oxigraph";
-
-globalThis.crypto ??= webcrypto; // Oxigraph needs it for blank nodes, and Node 18 lacks it
 
 const [site, storePort, pid] = process.argv.slice(2);
 const dcat = "http://www.w3.org/ns/dcat#", dct = "http://purl.org/dc/terms/";
