@@ -112,6 +112,7 @@ static void keep_recorded_digests(const struct comparison *comparison,
                                      "accept %s",
                                      offer->key, row->key);
         offer->sha256 = recorded->sha256;
+        offer->title = recorded->title ? recorded->title : offer->title;
         if (was_edited || !fc_hash_is_zero(&recorded->linked_sha256))
             offer->linked_sha256 = recorded->linked_sha256;
     }
@@ -132,8 +133,8 @@ static bool is_unchanged(const struct fc_register_row *row, const struct fc_regi
 {
     bool same =
         has_same_holder(row, old) && row->scheme == old->scheme &&
-        row->withdrawn == old->withdrawn && !old->absent && row->offer_count == old->offer_count &&
-        fc_row_texts_equal(row->service, old->service) &&
+        row->withdrawn == old->withdrawn && !old->absent && !old->manual &&
+        row->offer_count == old->offer_count && fc_row_texts_equal(row->service, old->service) &&
         fc_row_texts_equal(row->scope, old->scope) &&
         fc_row_texts_equal(row->number, old->number) && fc_row_texts_equal(row->url, old->url) &&
         fc_row_texts_equal(row->valid_from, old->valid_from) &&
@@ -169,15 +170,17 @@ static void warn_of_surprising_effects(const struct fc_register_run *run,
                                  "provider_only",
                                  "the row attests only the provider: to attest the service, put "
                                  "the keys of its offers in the column \"offers\"");
-    if (old && old->row.withdrawn && !old->row.absent && !row->list)
-        fc_register_sheet_report(sheet, fc_line_place(plan, FC_REGISTER_STATUS),
-                                 FC_REGISTER_WARNING, "reinstated",
-                                 "the row was withdrawn, and this sheet makes it valid again");
     if (old && old->status != FC_STATUS_ACTIVE)
         fc_register_sheet_report(
             sheet, fc_line_place(plan, FC_REGISTER_STATUS), FC_REGISTER_WARNING, "inactive_entry",
             "the row does not count while its entry is %s: run fedcat set-status active %s",
             fc_status_name(old->status), row->key);
+}
+
+/* After `register withdraw`, the sheet calls the certificate valid until someone corrects it. */
+static bool would_undo_withdrawal(const struct fc_line_plan *plan)
+{
+    return plan->old && plan->old->row.manual && !plan->line->row.withdrawn;
 }
 
 /* For a line with an error, `plan->change` keeps its initial value, FC_REGISTER_FAILED. */
@@ -192,6 +195,16 @@ static enum fc_err compare_line(const struct comparison *comparison, struct fc_l
             "the row has an error, so %s still counts as it was published", row->key);
     if (!row->key || plan->line->failed)
         return FC_OK;
+
+    if (would_undo_withdrawal(plan)) {
+        fc_register_sheet_report(&run->sheet, fc_line_place(plan, FC_REGISTER_STATUS),
+                                 FC_REGISTER_ERROR, "reinstated",
+                                 "the row was withdrawn with fedcat register withdraw, and stays "
+                                 "so: change its status here too. To undo the withdrawal, run "
+                                 "fedcat delete %s, and import again",
+                                 row->key);
+        return FC_OK;
+    }
 
     const enum fc_err err = resolve_offers(run, plan);
     if (err != FC_OK)

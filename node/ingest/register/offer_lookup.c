@@ -3,6 +3,8 @@
 #include "node/control/cli/registers_client.h"
 #include "store/model/description/document.h"
 
+enum { TITLE_BYTES_MAX = 256 };
+
 struct search {
     struct fc_offer_lookup *lookup;
     const struct fc_hash *holder;
@@ -18,20 +20,28 @@ static struct fc_hash subject_hash(const struct fc_hash *holder, const char *sub
     return fc_hash2("fedcat.subject.1", span_of(holder), fc_span_str(subject));
 }
 
+/* A row has room for the titles of its largest number of offers, unless they are very long. */
+static const char *copy_title(struct fc_arena *arena, const struct fc_document *document)
+{
+    const bool fits = document->name && strlen(document->name) <= TITLE_BYTES_MAX;
+    return fits ? fc_arena_copy(arena, fc_span_str(document->name)) : NULL;
+}
+
 /* Records which entry has this subject. If a second entry has it too, the key is set to NULL to
  * mark the subject as ambiguous. */
-static enum fc_err add_subject(const struct search *search, const char *subject, struct fc_span key,
-                               struct fc_span content)
+static enum fc_err add_subject(const struct search *search, const struct fc_document *document,
+                               struct fc_span key, struct fc_span content)
 {
     struct fc_offer_lookup *lookup = search->lookup;
-    const struct fc_hash name = subject_hash(search->holder, subject);
+    const struct fc_hash name = subject_hash(search->holder, document->subject);
     struct fc_register_offer *known = fc_hash_map_get(&lookup->subjects, span_of(&name));
     if (known) {
         known->key = NULL;
         return FC_OK;
     }
     const struct fc_register_offer offer = {.key = fc_arena_copy(&lookup->arena, key),
-                                            .sha256 = fc_sha256(content)};
+                                            .sha256 = fc_sha256(content),
+                                            .title = copy_title(&lookup->arena, document)};
     if (!offer.key)
         return FC_E_NOMEM;
     return fc_hash_map_add(&lookup->subjects, span_of(&name), &offer, sizeof offer);
@@ -45,7 +55,7 @@ static enum fc_err read_entry(void *ctx, const struct fc_message_entry *entry,
         return lookup_err == FC_E_MISSING || lookup_err == FC_E_WITHHELD ? FC_OK : lookup_err;
     enum fc_err err = fc_document_read(content, &document, NULL);
     if (err == FC_OK && document.subject)
-        err = add_subject(ctx, document.subject, entry->entry.key, content);
+        err = add_subject(ctx, &document, entry->entry.key, content);
     fc_document_finish(&document);
     return err == FC_E_NOMEM ? err : FC_OK;
 }
@@ -77,12 +87,16 @@ static enum fc_err resolve_subject(struct fc_offer_lookup *lookup, const struct 
 }
 
 enum fc_err fc_offer_read_digests(struct fc_client *client, const struct fc_hash *holder,
-                                  struct fc_register_offer *offer)
+                                  struct fc_arena *arena, struct fc_register_offer *offer)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
     struct fc_buf content = {0};
     enum fc_err err = fc_client_content(client, holder, &key_hash, &content);
     if (err == FC_OK) {
+        struct fc_document document = {0};
+        if (fc_document_read(fc_buf_span(&content), &document, NULL) == FC_OK)
+            offer->title = copy_title(arena, &document);
+        fc_document_finish(&document);
         offer->sha256 = fc_sha256(fc_buf_span(&content));
         err = fc_client_linked_digest(client, holder, offer->key, &offer->linked_sha256);
     }
@@ -93,7 +107,8 @@ enum fc_err fc_offer_read_digests(struct fc_client *client, const struct fc_hash
 enum fc_err fc_offer_lookup_resolve(struct fc_offer_lookup *lookup, const struct fc_holder *holder,
                                     struct fc_register_offer *offer)
 {
-    const enum fc_err err = fc_offer_read_digests(lookup->client, &holder->id, offer);
+    const enum fc_err err =
+        fc_offer_read_digests(lookup->client, &holder->id, &lookup->arena, offer);
     return err == FC_E_MISSING ? resolve_subject(lookup, holder, offer) : err;
 }
 

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "node/ingest/register/offer_lookup.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
@@ -105,7 +106,27 @@ enum fc_err fc_own_row_publish(struct fc_batch *batch, const struct fc_register_
     return err;
 }
 
-static enum fc_err withdraw(struct fc_row_update *update, const struct fc_own_rows *rows,
+/* A withdrawal follows an offer by its title, which a row from release 0.7 has not recorded. */
+static enum fc_err add_missing_titles(struct fc_client *client, struct fc_arena *arena,
+                                      struct fc_register_row *row)
+{
+    if (row->offer_count == 0)
+        return FC_OK;
+    struct fc_register_offer *offers = fc_arena_alloc(arena, row->offer_count * sizeof *offers);
+    enum fc_err err = offers ? FC_OK : FC_E_NOMEM;
+    for (uint32_t i = 0; i < row->offer_count && err == FC_OK; i++) {
+        struct fc_register_offer now = row->offers[i];
+        if (!now.title)
+            err = fc_offer_read_digests(client, &row->holder, arena, &now);
+        err = err == FC_E_MISSING ? FC_OK : err;
+        offers[i] = row->offers[i];
+        offers[i].title = now.title;
+    }
+    row->offers = offers;
+    return err;
+}
+
+static enum fc_err withdraw(struct fc_row_update *update, struct fc_own_rows *rows,
                             struct fc_batch *batch, const char *key)
 {
     const struct fc_own_row *own = fc_own_rows_find(rows, key);
@@ -119,8 +140,9 @@ static enum fc_err withdraw(struct fc_row_update *update, const struct fc_own_ro
         update->unchanged++;
     } else if (!fc_batch_place(batch, &key_hash)) { /* the key is not in the batch yet */
         struct fc_register_row row = own->row;
-        row.withdrawn = true;
-        return fc_own_row_publish(batch, &row);
+        row.withdrawn = row.manual = true;
+        const enum fc_err err = add_missing_titles(update->publisher->client, &rows->arena, &row);
+        return err == FC_OK ? fc_own_row_publish(batch, &row) : err;
     }
     return FC_OK;
 }

@@ -7,6 +7,7 @@
 #include "store/derived/offers/label.h"
 #include "store/derived/offers/standing.h"
 #include "store/derived/offers/tables/withdrawn_claims.h"
+#include "store/model/codes/schemes.h"
 #include "store/util/sorted.h"
 
 enum { CARRIER_BYTES_MAX = 32 * 1024 * 1024 }; /* the most evidence to read under one name */
@@ -214,6 +215,33 @@ static bool is_same_row(const struct fc_attestation *a, const struct fc_attestat
            compare_texts(a->key, b->key) == 0;
 }
 
+/* Whether an attestation that names the offer is valid at least as long as the withdrawn one was.
+ * If one ends sooner, a search decides by its clock. */
+static bool is_covered(const struct fc_attestation *withdrawal, const struct fc_attestation *all,
+                       size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (all[i].problem == FC_PROBLEM_NONE && all[i].kind != FC_ATTESTATION_PROVIDER &&
+            fc_scheme_satisfies(all[i].scheme, withdrawal->scheme) &&
+            all[i].until_ms - 1 >= withdrawal->until_ms - 1)
+            return true;
+    return false;
+}
+
+/* Drops the withdrawals that match only by a title or a number, if the offer has a certificate of
+ * its own. */
+static void drop_covered_withdrawals(struct fc_buf *found)
+{
+    struct fc_attestation *items = (struct fc_attestation *)(void *)found->data;
+    size_t count = found->len / sizeof *items;
+    for (size_t i = count; i-- > 0;)
+        if (fc_attestation_is_withdrawal(&items[i]) &&
+            (items[i].caveats & (1U << FC_CAVEAT_MATCHED_BY_NAME)) &&
+            is_covered(&items[i], items, count))
+            items[i] = items[--count];
+    found->len = count * sizeof *items;
+}
+
 /* What an issuer says about the size itself goes before what it says about the service, also if it
  * has withdrawn that. Rows that name only the provider have been found for the size already, unless
  * it names another. It then still inherits the service's claims, and so their withdrawals. */
@@ -245,6 +273,7 @@ enum fc_err fc_attest_offer(struct fc_attester *attester)
     enum fc_err err = examine_offer_names(attester);
     if (err == FC_OK && attester->inherited.len > 0)
         err = add_inherited(attester);
+    drop_covered_withdrawals(&attester->found);
     if (err == FC_OK)
         err = pack_attestations(&attester->found, &attester->job->attestations);
     fc_buf_finish(&attester->found);

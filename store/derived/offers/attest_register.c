@@ -9,6 +9,7 @@
 #include "store/derived/offers/attest.h"
 #include "store/derived/offers/linked_digest.h"
 #include "store/derived/offers/row_source.h"
+#include "store/derived/offers/successors.h"
 #include "store/model/description/origin.h"
 #include "store/model/description/sheet_keys.h"
 #include "store/util/text/words.h"
@@ -98,15 +99,6 @@ static const struct fc_register_offer *find_offer(const struct fc_register_row *
     return NULL;
 }
 
-static bool has_title(const struct fc_document *document, const char *title)
-{
-    for (uint32_t i = 0; document && title && i < document->about.titles.count; i++)
-        if (folded_names_equal(fc_span_str(title),
-                               fc_span_str(document->about.titles.items[i].text)))
-            return true;
-    return false;
-}
-
 /* Compares the offer, and the entries that it links, with what the row recorded of them. */
 static enum fc_err check_for_edits(const struct fc_attester *attester,
                                    const struct fc_register_offer *listed,
@@ -123,24 +115,39 @@ static enum fc_err check_for_edits(const struct fc_attester *attester,
     return err;
 }
 
+/* Sets `*is_titled` if the row names the offer in some other way than by its key. */
+static enum fc_err match_by_name(struct fc_attester *attester, const struct fc_register_row *row,
+                                 bool is_withdrawal, bool *is_titled)
+{
+    const bool names_offers = row->offer_count > 0 || row->list;
+    if (attester->document && is_withdrawal && names_offers)
+        return fc_offer_is_successor(attester, row, is_titled);
+    *is_titled = row->list && fc_offer_has_title(attester->document, row->service);
+    return FC_OK;
+}
+
 /* A row that names offers covers only those, and any other row is about all the holder's own
- * offers. A mirror's row always is, and also covers an offer that has the service's name. */
+ * offers. A mirror's row always is, and also covers an offer that has the service's name. A
+ * withdrawal also covers the successors of the offers that it names. */
 static enum fc_err add_attestations(struct fc_attester *attester, const struct fc_register_row *row,
                                     struct fc_attestation result)
 {
     const struct fc_register_offer *listed = find_offer(row, attester->stored->key);
-    const bool is_titled = !listed && row->list && has_title(attester->document, row->service);
+    const bool is_withdrawal = fc_attestation_is_withdrawal(&result);
+    bool is_titled = false;
+    enum fc_err err = listed ? FC_OK : match_by_name(attester, row, is_withdrawal, &is_titled);
+    if (err != FC_OK || (!listed && !is_titled && !row->list && row->offer_count > 0))
+        return err;
     /* Without a document, it is the participant itself that is being attested. */
     const bool is_own = !attester->document || is_own_offer(attester, listed || is_titled);
     /* Naming another provider costs an offer its attestation, but does not undo a withdrawal. */
-    const bool is_withdrawal = fc_attestation_is_withdrawal(&result);
     const bool concerns = is_own || (is_withdrawal && (listed || is_made_by_holder(attester)));
     if (concerns && (row->list || row->offer_count == 0))
         fc_buf_append(&attester->found, &result, sizeof result);
     if (!listed && !(is_titled && concerns))
         return FC_OK;
 
-    const enum fc_err err = listed ? check_for_edits(attester, listed, &result) : FC_OK;
+    err = listed ? check_for_edits(attester, listed, &result) : FC_OK;
     result.kind = FC_ATTESTATION_REGISTER;
     if (is_titled)
         result.caveats |= 1U << FC_CAVEAT_MATCHED_BY_NAME;

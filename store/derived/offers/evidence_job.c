@@ -221,7 +221,9 @@ static enum fc_err check_register_row(struct carrier *carrier)
     for (uint32_t i = 0; !row.list && i < row.offer_count; i++)
         file_evidence(carrier, evidence,
                       (struct offer_selector){KEY_IN_FEED, row.holder, row.offers[i].key});
-    if (row.list || row.offer_count == 0)
+    /* A withdrawal may also concern an offer under a key that the row does not know. */
+    if (row.list || row.offer_count == 0 ||
+        fc_attestation_is_withdrawal(&(struct fc_attestation){.problem = evidence.problem}))
         file_evidence(carrier, evidence, (struct offer_selector){WHOLE_FEED, row.holder, NULL});
     return FC_OK;
 }

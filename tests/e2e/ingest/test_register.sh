@@ -176,8 +176,11 @@ equal "$(jq -c '[.withdrawn, .unchanged, .version]' out)" '[0,1,null]'
 run 3 register import bad.csv
 not_said "$key"
 sed -i 's/certified/suspended/' list.csv
+run 3 register import list.csv
+said "row 2, .*was withdrawn with fedcat register withdraw.*fedcat delete $key"
+equal "$(row S1 state) $(row H2 state)" "withdrawn withdrawn"
+run 0 delete "$key"
 run 0 register import list.csv
-said 'row 2, .*was withdrawn, and this sheet makes it valid again'
 equal "$(row S1 state) $(row H2 state)" "valid withdrawn"
 run 0 set-status ended "$key"
 run 0 register import list.csv

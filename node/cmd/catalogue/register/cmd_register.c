@@ -170,8 +170,6 @@ static enum fc_exit update_rows(struct fc_cli *cli, struct fc_publisher *publish
     else
         status = fc_client_fail(cli, publisher->client, err, "stopped");
     fc_faults_finish(&failure_log.faults);
-    if (withdraws && update.changed > 0)
-        fc_cli_note(cli, "change the status in your sheet too, or its next import undoes this");
 
     if (status != FC_EXIT_OK || update.missing + update.failed == 0)
         return status;

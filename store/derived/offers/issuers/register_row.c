@@ -77,7 +77,8 @@ void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out
     write_member(out, "validFrom", row->valid_from);
     write_member(out, "expires", row->valid_until);
     write_member(out, "certificationStatus", row->withdrawn ? INACTIVE : ACTIVE);
-    write_member(out, "statusReason", row->absent ? "absent" : NULL);
+    if (row->absent || row->manual)
+        write_member(out, "statusReason", row->absent ? "absent" : "manual");
     write_member(out, "isBasedOn", row->list);
 
     fc_buf_text(out, ",\"about\":{\"@type\":\"Organization\"");
@@ -91,6 +92,7 @@ void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out
         const struct fc_register_offer *offer = &row->offers[i];
         fc_buf_text(out, i > 0 ? ",{\"@id\":" : ",\"makesOffer\":[{\"@id\":");
         fc_json_put_span(out, fc_span_str(offer->key));
+        write_member(out, "name", offer->title);
         write_hash(out, "sha256", &offer->sha256);
         write_hash(out, "linkedSha256", &offer->linked_sha256);
         fc_buf_text(out, i + 1 < row->offer_count ? "}" : "}]");
@@ -136,6 +138,8 @@ static enum fc_err read_offers(const struct fc_json_view *list, struct fc_arena 
         struct fc_register_offer *offer = &offers[out->offer_count++];
         if (!read_text(item, "@id", &offer->key) || !offer->key)
             return FC_E_FORMAT;
+        if (!read_text(item, "name", &offer->title))
+            offer->title = NULL;
         if (!read_hash(item, "sha256", &offer->sha256))
             offer->sha256 = (struct fc_hash){{0}};
         if (!read_hash(item, "linkedSha256", &offer->linked_sha256))
@@ -192,8 +196,9 @@ static bool read_fields(const struct fc_json_view *root, struct fc_register_row 
     const struct fc_json_view *status = fc_json_view_get(root, "certificationStatus");
     out->scheme = read_scheme(root);
     out->withdrawn = !fc_json_view_is(status, ACTIVE);
-    out->absent =
-        out->withdrawn && fc_json_view_is(fc_json_view_get(root, "statusReason"), "absent");
+    const struct fc_json_view *reason = fc_json_view_get(root, "statusReason");
+    out->absent = out->withdrawn && fc_json_view_is(reason, "absent");
+    out->manual = out->withdrawn && fc_json_view_is(reason, "manual");
     return out->scheme && fc_json_view_is(fc_json_view_get(root, "@type"), "Certification") &&
            read_text(root, "@id", &out->key) && out->key &&
            read_text(holder, "name", &out->holder_name) &&

@@ -14,6 +14,7 @@ struct fc_register_offer {
     /* The digests of its document and of the entries that it linked (linked_digest.h) when it was
      * listed. Each is zero if it is unknown. */
     struct fc_hash sha256, linked_sha256;
+    const char *title; /* when it was listed; NULL if it is unknown */
 };
 
 /* Whether a digest that both know has changed. */
@@ -35,6 +36,7 @@ struct fc_register_row { /* texts are NUL-terminated, and NULL if they are not s
     const char *valid_from, *valid_until; /* days as 2027-03-31, both included */
     bool withdrawn;
     bool absent; /* it is withdrawn because a complete list no longer has it */
+    bool manual; /* it is withdrawn by a command, which its issuer's sheet may not reflect */
     const struct fc_register_offer *offers; /* if there are none, the row is about the holder */
     uint32_t offer_count;
 };
