@@ -1,9 +1,11 @@
 /* Whatever a client sends as a path, a query or a header field. */
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/http/syntax/text.h"
+#include "node/state/sources/url_key.h"
 #include "store/util/url.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -41,6 +43,18 @@ static void match(struct fc_span path)
     }
 }
 
+/* The text is both a source's URL and a response that may repeat its API key. */
+static void scrub(const char *text)
+{
+    char url[FC_URL_BYTES], key[FC_URL_BYTES] = "";
+    (void)snprintf(url, sizeof url, "%s", text);
+    fc_url_key_extract(url, key);
+    assert(strlen(url) <= strlen(text));
+    uint8_t *body = fc_span_dup(fc_span_str(text));
+    assert(fc_url_key_scrub(key, body, strlen(text)) <= strlen(text));
+    free(body);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fc_span all = fc_span(data, size), rest = all, name, value;
@@ -48,6 +62,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     size_t seen = 0;
     decode(all);
     match(all);
+    scrub(text);
     while (fc_query_next(&rest, &name, &value)) {
         seen += name.len + value.len;
     }

@@ -287,6 +287,19 @@ async function addSources(page) {
   assert.throws(() => node.run("source", "run", name), /private network/);
   assert.equal(requests, 0);
   assert.equal((await api("DELETE", `${own}/sources/${name}`)).removed, name);
+
+  /* A key in the address needs a decision about who may read what it shows, and is not shown. */
+  node.settings.http.sign_in.source_networks = ["127.0.0.1"];
+  await node.reload();
+  assert.equal((await add(`${url}?api_key=s3cret`)).code, "SOURCE_AUDIENCE");
+  await page.goto(`${node.url}/account/offers/sources`);
+  await page.locator(".offers input").fill(`${url}?api_key=s3cret`);
+  await page.keyboard.press("Enter");
+  await page.locator("dialog", { hasText: "klucz dostępu" }).locator("button.main").click();
+  await page.locator("[role=status] .badge.good").waitFor();
+  const [keyed] = (await api("GET", `${own}/sources`)).sources;
+  assert.deepEqual([keyed.url, keyed.access], [url, "public"]);
+  assert.equal((await api("DELETE", `${own}/sources/${keyed.name}`)).removed, keyed.name);
   server.close();
 }
 

@@ -33,6 +33,7 @@ class Portal:
         self.records = {}  # key: its Record, or None once it is withdrawn
         self.by_hand = set()  # keys that were published by hand before the portal had them
         self.released = set()  # those of them that a source was told to take over
+        self.deleted_by_hand = set()  # keys that a source may remember not to publish again
         self.limits_rate = False  # for callers without the token
         self.reads = collections.Counter()  # with the token (True), and without
 
@@ -93,6 +94,8 @@ class Source:
                 return {old, served}
         if not served:
             return {None} if self.absences.get(key, 0) > 1 else {old, None}
+        if not old and key in portal.deleted_by_hand:
+            return {None, served}  # a source that is new, or restored, does not know
         audiences = {served.audience, old.audience if old else PUBLIC} - {PUBLIC}
         if audiences and not feed.can_restrict(served.audience):
             return {old, served, None}

@@ -217,9 +217,12 @@ def publish_by_hand(writer, step, key):
 
 
 def damage_harvested(writer, step):
-    """A source repairs its own entry, although the portal has not changed."""
-    key = step.pick(source_of(writer, step).owned)
+    """A source repairs its own entry, although the portal has not changed, unless it is deleted."""
+    source = source_of(writer, step)
+    key = step.pick(source.owned)
     if step.one_in(3):
+        source.portal.deleted_by_hand.add(key)
+        source.owned.remove(key)
         writer.change(("offer", key), writer.run("delete", key).outcome, lambda _: None)
         writer.end()
     else:

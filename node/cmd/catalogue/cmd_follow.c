@@ -242,19 +242,26 @@ static enum fc_exit follow_on(struct work *work, struct fc_follow *follow)
     }
 }
 
-static enum fc_exit open_credential(struct fc_cli *cli, const char *path,
+/* Leaves the URL without its password or API key in `source`. */
+static enum fc_exit open_credential(struct fc_cli *cli, const struct input *input,
+                                    struct fc_source *source,
                                     struct fc_crawl_credential **credential)
 {
     struct fc_error fault = {0};
-    struct fc_source *source = calloc(1, sizeof *source);
-    enum fc_err err = !source                                    ? FC_E_NOMEM
-                      : strlen(path) < sizeof source->token_file ? FC_OK
-                                                                 : FC_E_BOUND;
+    const char *path = input->token_file ? input->token_file : "";
+    enum fc_err err = strlen(path) < sizeof source->token_file ? FC_OK : FC_E_BOUND;
+    if (strlen(input->url) >= sizeof source->url) {
+        err = fc_error_set(&fault, FC_E_ARG, "expected an http or https URL of at most %d bytes",
+                           FC_FOLLOW_URL_BYTES_MAX);
+    }
     if (err == FC_OK) {
         memcpy(source->token_file, path, strlen(path) + 1);
+        memcpy(source->url, input->url, strlen(input->url) + 1);
+        err = fc_source_extract_credential(source, source->url);
+    }
+    if (err == FC_OK) {
         err = fc_credential_create(source, credential, &fault);
     }
-    free(source);
     if (err != FC_OK) {
         fc_cli_warn(cli, "%s", fault.text[0] ? fault.text : fc_err_text(err));
     }
@@ -294,8 +301,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     work.participant = work.publisher.participant;
     close_batch(&work);
     fc_config_apply_outbound(&cli->home);
+    struct fc_source source = {0};
     struct fc_follow_setup setup = {.home = &cli->home,
-                                    .url = input.url,
+                                    .url = source.url,
                                     .type = input.type,
                                     .participant = &work.participant,
                                     .pointers = input.pointers,
@@ -305,9 +313,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                                     .document = document,
                                     .skip = skip,
                                     .page = page};
-    if (input.token_file) {
-        status = open_credential(cli, input.token_file, &setup.credential);
-    }
+    status = open_credential(cli, &input, &source, &setup.credential);
+    input.url = source.url;
     if (status == FC_EXIT_OK) {
         status = follow_with(&work, &setup);
     }

@@ -65,8 +65,8 @@ static const struct fc_option options[] = {
      "With add: prefix of a price list's keys (default: made from its mapping's name)",
      FC_TEXT(base)},
     {"for", 0, "GROUP",
-     "With add: the group for entries that are visible only with the token or password "
-     "(default: members). If the source has no token or password, all entries go to this group",
+     "With add: the group for entries that are visible only with the token or password. If the "
+     "source has no token or password, all entries go to this group",
      FC_TEXT_ONCE(group)},
     {"public", 0, NULL,
      "With add: publish all entries to everyone, even those visible only with the token or "
@@ -81,7 +81,8 @@ static const struct fc_option options[] = {
      FC_TEXT(max_delete)},
     {"anew", 0, NULL, "With run: fetch everything, even if it has not changed", FC_FLAG(anew)},
     {"take-over", 0, NULL,
-     "With run: replace entries that were published by hand under the source's keys",
+     "With run: replace entries that were published by hand under the source's keys, and bring "
+     "back those that were deleted by hand",
      FC_FLAG(take_over)},
     {"force", 0, NULL,
      "With run: accept a price list even if it has suspicious prices, or columns that have become "
@@ -101,7 +102,9 @@ static const struct fc_option options[] = {
 
 static enum fc_exit find_source(struct fc_cli *cli, const char *text, struct fc_source *source)
 {
+    char shown[FC_SOURCE_URL_BYTES_MAX + 1];
     enum fc_err err = fc_source_find(&cli->home, text, source);
+    text = fc_source_display_url(text, shown);
     if (err == FC_E_MISSING) {
         fc_cli_warn(cli, "there is no source \"%s\"; see fedcat source list", text);
         return FC_EXIT_MISSING;
@@ -139,6 +142,8 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
         printf("  found from %s\n", fc_source_display_url(source->url, url));
     if (source->is_harvesting)
         printf("  being read since %s\n", fc_date_text(source->started_ms, last));
+    if (fc_source_exposure_text(source, text))
+        printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
     if (fc_source_warning(source, text))
         printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
     if (fc_source_pause_text(source, paused))
@@ -149,6 +154,8 @@ static void print_source(struct fc_cli *cli, const struct fc_source *source)
         printf("  %" PRIu64 " restricted to the group %s\n", source->counts.restricted,
                source->group);
     if (fc_source_held_back_text(source, text))
+        printf("  %s\n", text);
+    if (fc_source_excluded_text(source, text))
         printf("  %s\n", text);
     /* Print the last error, unless a restore has paused the source until the operator acts. The
      * reason for that has just been printed. */
@@ -226,10 +233,12 @@ static enum fc_exit check_group(struct fc_cli *cli, const struct input *input, c
     return status;
 }
 
-static enum fc_exit refuse_duplicate(struct fc_cli *cli, const char *url)
+/* Two accounts at one portal have URLs that differ only in their API keys. */
+static enum fc_exit refuse_duplicate(struct fc_cli *cli, const char *url, const char *url_key)
 {
     struct fc_source known;
-    if (fc_source_find(&cli->home, url, &known) != FC_OK)
+    if (fc_source_find(&cli->home, url, &known) != FC_OK ||
+        (url_key[0] && strcmp(url_key, known.url_key) != 0))
         return FC_EXIT_OK;
     fc_cli_warn(cli, "%s: already added as source \"%s\"", url, known.name);
     return FC_EXIT_USAGE;
@@ -245,8 +254,9 @@ static enum fc_exit refuse_too_many(struct fc_cli *cli)
 
 static enum fc_exit refuse_too_long(struct fc_cli *cli, const char *url)
 {
-    fc_cli_warn(cli, "%.100s: the URL is longer than the limit of %d bytes", url,
-                FC_SOURCE_URL_BYTES_MAX);
+    char shown[FC_SOURCE_URL_BYTES_MAX + 1];
+    fc_cli_warn(cli, "%.100s: the URL is longer than the limit of %d bytes",
+                fc_source_display_url(url, shown), FC_SOURCE_URL_BYTES_MAX);
     return fc_cli_exit(FC_E_ARG);
 }
 
@@ -314,13 +324,11 @@ static void choose_access(const struct input *input, struct fc_source *source)
     const bool fully_restricted =
         source->access == FC_SOURCE_RESTRICTED || (input->group && !credential);
     /* --for sets the group. --public clears it, as does --no-public unless the source is fully
-     * restricted. Otherwise a source that gets its first credential defaults to all members. */
+     * restricted. */
     if (input->group)
         snprintf(source->group, sizeof source->group, "%s", input->group);
     else if (input->public || (input->not_public && !fully_restricted))
         source->group[0] = 0;
-    else if (credential && source->access == FC_SOURCE_ANONYMOUS && !source->group[0])
-        snprintf(source->group, sizeof source->group, "%s", FC_GROUP_OF_MEMBERS);
 
     /* --public also covers the rows of a spreadsheet that are marked as restricted. */
     source->publishes_marked_rows = input->public;
@@ -332,19 +340,37 @@ static void choose_access(const struct input *input, struct fc_source *source)
         source->access = input->public ? FC_SOURCE_PUBLIC : FC_SOURCE_FILTERED;
 }
 
-/* Sets the source's credential, group and access mode. A user name and password in its URLs are
- * moved to `source->login`. */
+/* What a credential shows cannot be recalled once it is published, so it has no default audience. A
+ * new credential may show more than the old one, and keeps the audience unless that is everyone. */
+static bool lacks_audience(const struct input *input, const struct fc_source *source)
+{
+    const bool has_audience =
+        source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
+    return fc_source_has_credential(source) && !has_audience && !input->group && !input->public &&
+           !input->not_public;
+}
+
+/* Sets the source's credential, group and access mode. A password or an API key is moved out of its
+ * URLs. */
 static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
                                struct fc_source *source)
 {
     enum fc_err err = fc_url_credentials_extract(source->catalogue, source->login);
     if (err == FC_OK)
-        err = fc_url_credentials_extract(source->url, source->login);
+        err = fc_source_extract_credential(source, source->url);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot store the password");
     enum fc_exit status = fc_token_options_apply(cli, &input->token, source);
     if (status != FC_EXIT_OK)
         return status;
+    if (lacks_audience(input, source)) {
+        fc_cli_warn(cli,
+                    "%s: say who may read the records that only its token, password or API key "
+                    "shows: --for GROUP (all members: --for members), --public (everyone) or "
+                    "--no-public (nobody)",
+                    source->url);
+        return FC_EXIT_USAGE;
+    }
     choose_access(input, source);
     /* A new source has no name yet, and its `as` is not set either. */
     return check_group(cli, input, source->name[0] ? source->as : input->as);
@@ -354,9 +380,14 @@ static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
 static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
                                   struct fc_source *source)
 {
-    /* A password in the URL replaces the credential that the source had. */
-    if (fc_url_credentials_find(input->target).data) {
+    /* A password in the URL replaces the token that the source had. A token replaces an API key
+     * that was published, and that the URL does not repeat. */
+    char advice[FC_SOURCE_TEXT_BYTES];
+    if (fc_token_options_given(&input->token) && fc_source_exposure_text(source, advice))
+        source->url_key[0] = 0;
+    if (fc_source_url_has_credential(input->target))
         snprintf(source->url, sizeof source->url, "%s", input->target);
+    if (fc_url_credentials_find(input->target).data) {
         source->token_file[0] = 0;
         source->token = (struct fc_token_supply){.command = ""};
     }
@@ -557,7 +588,7 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     snprintf(source.url, sizeof source.url, "%s", input->target);
     enum fc_exit status = set_access(cli, input, &source);
     if (status == FC_EXIT_OK)
-        status = refuse_duplicate(cli, source.url);
+        status = refuse_duplicate(cli, source.url, source.url_key);
     if (status == FC_EXIT_OK)
         status = fc_token_options_open(cli, &source, &discovery.credential);
     if (status != FC_EXIT_OK)
@@ -569,12 +600,12 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
         return fc_source_refuse(cli, source.url, err, discovery.error.text);
     if (strlen(discovery.found_url) >= sizeof source.catalogue)
         return refuse_too_long(cli, discovery.found_url);
-    status = refuse_duplicate(cli, discovery.found_url);
+    status = refuse_duplicate(cli, discovery.found_url, source.url_key);
     if (status != FC_EXIT_OK)
         return status;
 
-    /* Store the catalogue's URL in the form in which it is displayed. */
-    (void)fc_source_display_url(discovery.found_url, source.catalogue);
+    memcpy(source.catalogue, discovery.found_url, sizeof source.catalogue);
+    fc_url_credentials_remove(source.catalogue);
     snprintf(source.kind, sizeof source.kind, "%s", discovery.harvester->name);
     if (!suit_list_options(cli, input, &source, discovery.mapping))
         return FC_EXIT_USAGE;
@@ -594,6 +625,20 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input)
     return save_new_source(cli, input, &source, discovery.mapping);
 }
 
+/* Finds the source that `add` would change. The API key does not identify a source, so that it can
+ * be replaced. With a key, --name and --as tell one account's source from another's. */
+static bool find_known(struct fc_cli *cli, const struct input *input, struct fc_source *known)
+{
+    char typed[FC_SOURCE_URL_BYTES_MAX + 1];
+    if (!fc_url_has_key(input->target))
+        return fc_source_find(&cli->home, input->target, known) == FC_OK;
+    if (fc_source_find(&cli->home, input->name ? input->name : input->target, known) != FC_OK)
+        return false;
+    (void)fc_source_display_url(input->target, typed);
+    return (strcmp(typed, known->url) == 0 || strcmp(typed, known->catalogue) == 0) &&
+           ((input->name && !input->as) || strcmp(input->as ? input->as : "", known->as) == 0);
+}
+
 /* Adds a source. If it exists already and a credential, an audience, a price list's settings or
  * another interval are given, changes those instead. */
 static enum fc_exit run_add(struct fc_cli *cli, const struct input *typed)
@@ -608,9 +653,9 @@ static enum fc_exit run_add(struct fc_cli *cli, const struct input *typed)
         return status;
     bool changes_access = fc_token_options_given(&input->token) || input->public ||
                           input->not_public || input->group ||
-                          fc_url_credentials_find(input->target).data;
+                          fc_source_url_has_credential(input->target);
     const bool changes_list = input->base || fc_list_options_given(&input->list);
-    if (fc_source_find(&cli->home, input->target, &known) != FC_OK)
+    if (!find_known(cli, input, &known))
         return add_new(cli, input);
     const bool changes_interval =
         input->every_ms != EVERY_NOT_GIVEN && input->every_ms != known.every_ms;
@@ -631,20 +676,19 @@ static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source source = {.paused = false};
     struct fc_crawl_credential *credential = NULL;
-    char *url = strdup(input->target);
-    enum fc_err err = url ? fc_url_credentials_extract(url, source.login) : FC_E_NOMEM;
-    if (err != FC_OK) {
-        free(url);
+    if (strlen(input->target) >= sizeof source.url)
+        return refuse_too_long(cli, input->target);
+    snprintf(source.url, sizeof source.url, "%s", input->target);
+    enum fc_err err = fc_source_extract_credential(&source, source.url);
+    if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot use the URL's password");
-    }
 
     enum fc_exit status = fc_token_options_apply(cli, &input->token, &source);
     if (status == FC_EXIT_OK)
         status = fc_token_options_open(cli, &source, &credential);
     if (status == FC_EXIT_OK)
-        status = fc_source_check(cli, url, input->any_address, credential, &input->settings);
+        status = fc_source_check(cli, source.url, input->any_address, credential, &input->settings);
     fc_credential_destroy(credential);
-    free(url);
     return status;
 }
 
@@ -859,13 +903,12 @@ const struct fc_command fc_command_source = {
             "commands alone. An entry is deleted when the source reports it as gone, or when it is "
             "missing from two complete harvests. Nothing is deleted if the catalogue is "
             "unreachable, empty or incomplete.\n\n"
-            "If a source needs a token or password, entries that are visible only with that secret "
-            "are published to a group, and the others are public. Use --public to publish all of "
-            "them to everyone.\n\n"
+            "If a source has a token, or a password or API key in its URL, say who may read the "
+            "entries that are visible only with it: --for, --public or --no-public. The others are "
+            "public.\n\n"
             "`check` reports what a URL offers and any problems with it, and needs no node. To "
             "change an existing source, run `add SOURCE` with --every, --for, --public, "
-            "--no-public, one of the token options, or one of the options for price lists. A token "
-            "option turns --public off, unless you give --public again.",
+            "--no-public, one of the token options, or one of the options for price lists.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
     .options = options,
     .check = check,

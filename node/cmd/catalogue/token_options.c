@@ -21,7 +21,7 @@ static void check_token_endpoint(struct argp_state *state, const struct fc_token
 {
     if (strncmp(options->url, "https://", 8) != 0 && strncmp(options->url, "http://", 7) != 0)
         argp_error(state, "--token-url must be an http or https URL");
-    if (fc_url_credentials_find(options->url).data || strstr(options->url, "client_secret="))
+    if (fc_source_url_has_credential(options->url))
         argp_error(state, "--token-url must not contain a secret: use --client-secret-file");
     if (!has_text(options->client_id) || !has_text(options->client_secret_file))
         argp_error(state, "--token-url requires --client-id and --client-secret-file");

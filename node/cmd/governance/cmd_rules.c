@@ -25,6 +25,7 @@
 #include "node/control/restricted/restricted_rule.h"
 #include "node/governance/governance.h"
 #include "node/governance/signing.h"
+#include "node/state/sources/source.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/section.h"
 #include "store/util/append.h"
@@ -209,6 +210,9 @@ static void check_lists(struct argp_state *state, struct input *input)
          (!(adds && action == MIRROR) && (edit->name || edit->scheme_count > 0))))
         argp_error(state, "--name, --scheme and --keys go with issuer add, and the first two with "
                           "mirror add");
+    if (adds && action == MIRROR && member->url && fc_source_url_has_credential(member->url))
+        argp_error(state, "--url is signed and shown to everyone, so leave out its password or API "
+                          "key; the mirror adds its own with fedcat source add");
     if (!(adds && action == MIRROR) && member->max_age_ms > 0)
         argp_error(state, "--max-age goes with mirror add");
     if (!(adds && action == IDENTITY) &&

@@ -78,15 +78,18 @@ static void check_source(const struct fc_source *source, struct fc_conditions *o
         fc_conditions_add(out, FC_CONDITION_SOURCE_PAUSED, "%s is paused", source->name);
     else if (source->failures > 0)
         fc_conditions_add(out, FC_CONDITION_SOURCE_FAILING, "%s: %s", source->name, source->text);
-    /* The two text functions serve only as tests: each returns NULL if its case does not apply.
+    /* The text functions serve only as tests: each returns NULL if its case does not apply.
      * `counts.kept` is the number of entries that have gone from the source but were not
      * deleted. */
     if (fc_source_pause_text(source, text))
         fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION, "%s was paused by a restore",
                           source->name);
+    else if (fc_source_exposure_text(source, text))
+        fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION,
+                          "the API key of %s must be replaced", source->name);
     else if (fc_source_warning(source, text))
         fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION,
-                          "%s publishes all that its credential can see", source->name);
+                          "%s has a credential but no audience", source->name);
     else if (source->counts.kept > 0 && !source->paused)
         fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION,
                           "%s has lost %" PRIu64 " entries, too many to delete unasked",

@@ -53,11 +53,13 @@ struct fc_harvests {
 
 /* -- processes --------------------------------------------------------------------------------- */
 
-/* Logs a warning if access to the source is unconfirmed. Otherwise logs what the last harvest held
- * back from publication, if anything. */
+/* Logs a warning if the source's key is exposed, or its access is unconfirmed. Otherwise logs what
+ * the last harvest held back from publication, if anything. */
 static void warn_of_access(const struct fc_harvests *harvests, const struct fc_source *source)
 {
     char text[FC_SOURCE_TEXT_BYTES];
+    if (fc_source_exposure_text(source, text))
+        fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: %s", source->name, text);
     if (fc_source_warning(source, text))
         fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: %s", source->name, text);
     else if (source->outcome != FC_SOURCE_UNCHANGED && fc_source_held_back_text(source, text))
@@ -72,7 +74,7 @@ static void warn_of_unconfirmed_sources(const struct fc_harvests *harvests)
     if (fc_source_list(harvests->home, &list, &count) != FC_OK)
         return;
     for (size_t i = 0; i < count; i++)
-        if (list[i].access == FC_SOURCE_UNCONFIRMED)
+        if (list[i].access == FC_SOURCE_UNCONFIRMED || list[i].exposure.url[0])
             warn_of_access(harvests, &list[i]);
     free(list);
 }

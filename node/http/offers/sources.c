@@ -34,6 +34,10 @@ static const struct refusal private_address = {
     400, "SOURCE_PRIVATE",
     "The host is on this machine or in a private network. The operator can "
     "allow it with http.sign_in.source_networks."};
+static const struct refusal no_audience = {
+    400, "SOURCE_AUDIENCE",
+    "The URL has an API key in it. Say who may read what the key shows, with for=GROUP or "
+    "public=true."};
 static const struct refusal no_group = {400, "SOURCE_GROUP",
                                         "\"for\" must be the name of one of your groups."};
 static const struct refusal duplicate_url = {409, "SOURCE_KNOWN",
@@ -55,6 +59,7 @@ struct job {
     struct fc_key feed_key;
     uint64_t now_ms;
     bool may_read;             /* the caller may read the participant's restricted offers */
+    bool is_public;            /* the request says "public=true" */
     struct fc_span name, body; /* the source's name from the path, and the request's body */
     struct fc_feed_sources sources;
     struct fc_source added; /* the new source, when one is being added */
@@ -166,14 +171,17 @@ static const struct refusal *check_new_source(struct job *job)
     size_t provider_added_count = 0;
     if (!read_url(job->body, job->added.url))
         return &bad_address;
+    fc_url_key_extract(job->added.url, job->added.url_key);
     if (is_refused_host(job->home, job->added.url))
         return &private_address;
+    if (job->added.url_key[0] && !job->added.group[0] && !job->is_public)
+        return &no_audience;
     for (size_t i = 0; i < job->sources.count; i++) {
         const struct fc_source *source = &job->sources.list[i];
-        if (strcmp(source->url, job->added.url) == 0 ||
-            strcmp(source->catalogue, job->added.url) == 0) {
+        const bool is_same_url = strcmp(source->url, job->added.url) == 0 ||
+                                 strcmp(source->catalogue, job->added.url) == 0;
+        if (is_same_url && strcmp(source->url_key, job->added.url_key) == 0)
             return &duplicate_url;
-        }
         /* Only the sources that the participant added itself count towards the limit, not the
          * operator's. */
         if (source->provider_added)
@@ -193,7 +201,9 @@ static void add_source(struct job *job)
         return;
     source->provider_added = true;
     source->every_ms = HARVEST_INTERVAL_MS;
-    source->access = source->group[0] ? FC_SOURCE_RESTRICTED : FC_SOURCE_ANONYMOUS;
+    source->access = source->url_key[0] ? FC_SOURCE_PUBLIC : FC_SOURCE_ANONYMOUS;
+    if (source->group[0])
+        source->access = FC_SOURCE_RESTRICTED;
     memcpy(source->catalogue, source->url, sizeof source->catalogue);
     /* `as` names the feed key with which the source's entries are published. */
     memcpy(source->as, job->sources.key_name, sizeof source->as);
@@ -396,6 +406,7 @@ static void start_job(struct fc_http_call *call, void (*action)(struct job *job)
     job->may_read = fc_caller_reads(fc_http_caller(call), &certificate->participant);
     job->name = has_name ? fc_http_param(call, "name") : fc_span_str("");
     job->body = fc_http_body(call);
+    job->is_public = action == add_source && fc_http_audience(call)->is_public;
     job->json = fc_json_create();
 
     if (action == add_source && !read_group(call, &certificate->participant, job))

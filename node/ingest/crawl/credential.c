@@ -1,9 +1,12 @@
 #include "node/ingest/crawl/credential.h"
 
+#include <errno.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include "node/ingest/crawl/token_service.h"
 #include "node/os/fetch.h"
@@ -20,6 +23,8 @@ struct fc_crawl_credential {
     struct fc_token_service *service; /* NULL unless tokens come from a token service */
     bool is_login;                    /* `secret` comes from a user name and password in the URL */
     atomic_bool is_for_keystone;      /* the server has asked for the header X-Auth-Token */
+    char url_key[FC_URL_BYTES];       /* empty if there is none */
+    char typed_url[FC_SOURCE_URL_BYTES_MAX + 1];
 };
 
 /* Removes trailing blanks. Returns false if what remains is not one line, and so cannot be a
@@ -63,6 +68,8 @@ enum fc_err fc_credential_create(const struct fc_source *source,
         return FC_E_NOMEM;
     enum fc_err err = FC_OK;
     created->supply = source->token;
+    memcpy(created->url_key, source->url_key, sizeof created->url_key);
+    memcpy(created->typed_url, source->url, sizeof created->typed_url);
     if (created->supply.url[0]) {
         err = fc_credential_read_secret("client secret file", created->supply.client_secret_file,
                                         &created->secret, error);
@@ -72,8 +79,8 @@ enum fc_err fc_credential_create(const struct fc_source *source,
     } else if (source->token_file[0]) {
         err = fc_credential_read_secret("token file", source->token_file, &created->secret, error);
     } else {
-        /* The source has a user name and password, or else a token command, which needs no
-         * secret. */
+        /* The source has a user name and password, or else a token command or an API key, which
+         * need no secret. */
         created->is_login = source->login[0] != '\0';
         fc_buf_text(&created->secret, source->login);
         err = fc_buf_check(&created->secret);
@@ -147,16 +154,19 @@ static void authorize(struct fc_fetch_request *request, const char *header, bool
     }
 }
 
-enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const char *source_url,
-                                struct fc_fetch *fetch, const struct fc_fetch_request *request,
-                                struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
-                                struct fc_error *error)
+static bool has_header(const struct fc_crawl_credential *credential)
+{
+    return credential && (credential->secret.len > 0 || credential->supply.command[0]);
+}
+
+static enum fc_err fetch_with_header(struct fc_crawl_credential *credential, const char *source_url,
+                                     struct fc_fetch *fetch, const struct fc_fetch_request *request,
+                                     struct fc_buf *out, struct fc_fetch_head *head,
+                                     unsigned *status, struct fc_error *error)
 {
     struct fc_fetch_request authorized = *request;
     struct fc_buf header = {0};
-    *head = (struct fc_fetch_head){.retry_ms = 0};
-    *status = 0;
-    if (!credential || !fc_fetch_is_same_server(source_url, request->url)) {
+    if (!has_header(credential) || !fc_fetch_is_same_server(source_url, request->url)) {
         authorized.authorization = NULL;
         return fc_fetch_ask(fetch, &authorized, out, head, status, error);
     }
@@ -171,6 +181,58 @@ enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const ch
         err = fc_fetch_ask(fetch, &authorized, out, head, status, error);
     }
     fc_token_wipe_buffer(&header);
+    return err;
+}
+
+static enum fc_err scrub_file(const char *key, FILE *file)
+{
+    const off_t len = fflush(file) == 0 ? ftello(file) : -1;
+    if (len <= 0)
+        return len == 0 ? FC_OK : fc_file_error(errno);
+    uint8_t *text = mmap(NULL, (size_t)len, PROT_READ | PROT_WRITE, MAP_SHARED, fileno(file), 0);
+    if (text == MAP_FAILED)
+        return fc_file_error(errno);
+    const off_t kept = (off_t)fc_url_key_scrub(key, text, (size_t)len);
+    munmap(text, (size_t)len);
+    if (ftruncate(fileno(file), kept) != 0 || fseeko(file, kept, SEEK_SET) != 0)
+        return fc_file_error(errno);
+    return FC_OK;
+}
+
+enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const char *source_url,
+                                struct fc_fetch *fetch, const struct fc_fetch_request *request,
+                                struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
+                                struct fc_error *error)
+{
+    *head = (struct fc_fetch_head){.retry_ms = 0};
+    *status = 0;
+    if (!credential || !credential->url_key[0])
+        return fetch_with_header(credential, source_url, fetch, request, out, head, status, error);
+
+    const char *key = credential->url_key;
+    struct fc_fetch_request keyed = *request;
+    struct fc_fetch_head known;
+    char url[FC_URL_BYTES];
+    if (fc_fetch_is_same_server(credential->typed_url, request->url)) {
+        if (!fc_url_key_add(request->url, key, url))
+            return fc_error_set(error, FC_E_ARG, "the URL is too long to add the API key to it");
+        keyed.url = url;
+    }
+    /* A request is conditional only if it goes to the URL of the cached response. */
+    if (keyed.url == url && request->known) {
+        known = *request->known;
+        keyed.known = fc_url_key_add(request->known->url, key, known.url) ? &known : NULL;
+    }
+
+    const enum fc_err err =
+        fetch_with_header(credential, source_url, fetch, &keyed, out, head, status, error);
+    fc_url_key_scrub_text(key, head->url);
+    fc_url_key_scrub_text(key, head->next);
+    if (error)
+        fc_url_key_scrub_text(key, error->text);
+    if (request->file)
+        return err == FC_OK ? scrub_file(key, request->file) : err;
+    out->len = fc_url_key_scrub(key, out->data, out->len);
     return err;
 }
 
@@ -194,6 +256,8 @@ const char *fc_credential_explain_refusal(const struct fc_crawl_credential *used
     if (used->supply.command[0])
         return "the server rejected the token: the token command must print a new, valid one each "
                "time";
+    if (!has_header(used))
+        return "the server rejected the API key: correct it in the source's URL";
     if (used->is_login)
         return "the server rejected the user name and password: correct them in the source's URL";
     return "the server rejected the token: renew the token file; if each token works only once, "

@@ -1,9 +1,9 @@
-/* The credential with which a source is harvested: the Authorization header of each request. It is
- * never displayed.
+/* The credential with which a source is harvested: the Authorization header of each request, an API
+ * key in its query, or both. It is never displayed.
  *
- * It is either fixed (a token file, or a user name and password), or comes from a command or a
- * token service. Those two are consulted for every request, because dataspace connectors accept
- * each token only once. */
+ * The header is either fixed (a token file, or a user name and password), or comes from a command
+ * or a token service. Those two are consulted for every request, because dataspace connectors
+ * accept each token only once. */
 #ifndef FC_NODE_INGEST_CRAWL_CREDENTIAL_H
 #define FC_NODE_INGEST_CRAWL_CREDENTIAL_H
 
@@ -23,6 +23,9 @@ void fc_credential_destroy(struct fc_crawl_credential *credential); /* NULL is f
 /* Sends an HTTP request with fc_fetch_ask. The credential, which may be NULL, is added only if the
  * request goes to the host of `source_url`. A bare token is sent as "Bearer TOKEN", anything else
  * unchanged. If OpenStack's Keystone refuses that, the token goes in the header X-Auth-Token.
+ *
+ * An API key goes only to the host of the URL that it was typed in. It is taken out of the body,
+ * the head and the error, so no caller ever sees it. `request->file` must be open for reading too.
  *
  * If no token can be obtained, nothing is sent. The error is then FC_E_IO if an immediate retry may
  * help, and otherwise FC_E_AGAIN, so that the crawler does not conclude that the page is gone. */

@@ -46,8 +46,9 @@ void fc_provider_harvest_end(struct fc_provider_harvest *harvest);
  * Returns the errors of fc_discover_catalogue, with a message in `error`, and those of
  * fc_source_write. */
 FC_MUST_USE enum fc_err fc_provider_source_discover(const struct fc_home *home,
-                                                    struct fc_source *source, bool dry_run,
-                                                    struct fc_error *error);
+                                                    struct fc_source *source,
+                                                    struct fc_crawl_credential *credential,
+                                                    bool dry_run, struct fc_error *error);
 
 /* -- source_keys.c ----------------------------------------------------------------------------- */
 
@@ -67,6 +68,10 @@ FC_MUST_USE enum fc_err fc_source_keys_load_file(const struct fc_home *home, con
 /* Replaces one key list of the source called `name` with `keys`. */
 FC_MUST_USE enum fc_err fc_source_keys_save(const struct fc_home *home, const char *name,
                                             const char *file, const struct fc_harvest_keys *keys);
+/* The same, but an empty list leaves no file. */
+FC_MUST_USE enum fc_err fc_source_keys_save_or_remove(const struct fc_home *home, const char *name,
+                                                      const char *file,
+                                                      const struct fc_harvest_keys *keys);
 
 /* -- unowned.c --------------------------------------------------------------------------------- */
 

@@ -58,7 +58,8 @@ struct decision {
     struct fc_harvest_keys was_claimed, was_foreign; /* as saved by the last harvest */
     struct candidate *candidates;
     size_t candidate_count;
-    uint16_t incarnation; /* of the feed */
+    uint16_t incarnation;      /* of the feed */
+    fc_version listed_version; /* of the feed, if all the source's entries were listed; or 0 */
     /* the feed versions in which a candidate resembled its record */
     struct fc_hash_map matched_versions;
     struct fc_rdf *document; /* scratch graph for a stored document */
@@ -69,6 +70,7 @@ void fc_ownership_finish(struct fc_ownership *ownership)
     free(ownership->foreign.list);
     free(ownership->claimed.list);
     free(ownership->absent.list);
+    fc_manual_deletions_finish(&ownership->manual);
     fc_harvest_names_finish(&ownership->by_hand_public);
     fc_harvest_names_finish(&ownership->by_hand_private);
     fc_harvest_names_finish(&ownership->disclosed);
@@ -282,6 +284,8 @@ static enum fc_err classify_feed_entries(struct decision *decision)
         err = fc_client_own_offers(publisher->client, &publisher->participant, classify_restricted,
                                    decision);
     fc_harvest_keys_sort(&decision->present);
+    if (err == FC_OK || (err == FC_E_DENIED && decision->request->own_restricted->count == 0))
+        decision->listed_version = participant.feed.version;
     return err == FC_E_MISSING || err == FC_E_DENIED ? FC_OK : err;
 }
 
@@ -479,6 +483,26 @@ static enum fc_err apply_verdict(struct decision *decision, const struct candida
                                 fc_span_str(candidate->key));
 }
 
+/* A deleted entry stays claimed, so that it is the source's again if it turns out to exist. */
+static enum fc_err exclude_deleted(struct decision *decision)
+{
+    const struct fc_ownership_request *request = decision->request;
+    struct fc_ownership *out = decision->out;
+    const struct fc_manual_deletion_search search = {.home = request->publisher->home,
+                                                     .source = request->source,
+                                                     .own_public = request->own_public,
+                                                     .own_restricted = request->own_restricted,
+                                                     .wanted = &decision->published,
+                                                     .present = &decision->present,
+                                                     .feed_version = decision->listed_version,
+                                                     .restores_deleted = request->restores_deleted};
+    const enum fc_err err = fc_manual_deletions_find(&search, &out->manual);
+    for (size_t i = 0; i < out->manual.deleted.count; i++)
+        if (fc_harvest_keys_have(&decision->public_keys, &out->manual.deleted.list[i]))
+            out->excluded_public++;
+    return err == FC_OK ? fc_harvest_keys_merge(&out->claimed, &out->manual.deleted) : err;
+}
+
 /* Fills in the result. The keys that the source would publish, but that are neither in the feed nor
  * its own, become `absent` and are claimed. Each candidate is adopted or becomes foreign. */
 static enum fc_err apply_verdicts(struct decision *decision)
@@ -488,7 +512,8 @@ static enum fc_err apply_verdicts(struct decision *decision)
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < decision->published.count && err == FC_OK; i++) {
         const struct fc_hash *key_hash = &decision->published.list[i];
-        if (!fc_harvest_keys_have(&decision->present, key_hash) && !is_own(request, key_hash))
+        if (!fc_harvest_keys_have(&decision->present, key_hash) && !is_own(request, key_hash) &&
+            !fc_harvest_keys_have(&out->manual.deleted, key_hash))
             err = fc_harvest_keys_add(&out->absent, key_hash);
     }
     for (size_t i = 0; i < decision->candidate_count && err == FC_OK; i++)
@@ -545,6 +570,8 @@ enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
     if (err == FC_OK)
         err = decide_on_candidates(&decision);
     if (err == FC_OK)
+        err = exclude_deleted(&decision);
+    if (err == FC_OK)
         err = apply_verdicts(&decision);
     decision_finish(&decision);
     return err;
@@ -552,21 +579,14 @@ enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
 
 /* -- between harvests -------------------------------------------------------------------------- */
 
-static enum fc_err save_keys(const struct fc_home *home, const char *source, const char *file,
-                             const struct fc_harvest_keys *keys)
-{
-    if (keys->count > 0)
-        return fc_source_keys_save(home, source, file, keys);
-    return fc_source_keys_remove(home, source, file);
-}
-
 enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
                               const struct fc_ownership *ownership)
 {
-    enum fc_err err = save_keys(home, source, FC_SOURCE_CLAIMED_KEYS, &ownership->claimed);
+    enum fc_err err =
+        fc_source_keys_save_or_remove(home, source, FC_SOURCE_CLAIMED_KEYS, &ownership->claimed);
     if (err != FC_OK)
         return err;
-    return save_keys(home, source, FC_SOURCE_FOREIGN_KEYS, &ownership->foreign);
+    return fc_source_keys_save_or_remove(home, source, FC_SOURCE_FOREIGN_KEYS, &ownership->foreign);
 }
 
 struct digest_state {

@@ -18,6 +18,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_OWNERSHIP_H
 #define FC_NODE_INGEST_HARVEST_OWNERSHIP_H
 
+#include "node/ingest/harvest/manual_deletions.h"
 #include "node/ingest/import/harvest_keys.h"
 #include "node/ingest/publish/publisher.h"
 #include "node/state/sources/source.h"
@@ -36,6 +37,7 @@ struct fc_ownership_request {             /* all borrowed; lists of keys are sor
     /* Whether the source has had no complete harvest yet, and whether the operator told it to take
      * over entries. */
     bool is_first_harvest, takes_over;
+    bool restores_deleted; /* the operator wants back the entries that were deleted by hand */
     /* The source's key lists. The entries that it adopts are added to them. */
     struct fc_harvest_keys *own_public, *own_restricted;
 };
@@ -45,6 +47,8 @@ struct fc_ownership { /* all zero is empty; lists of keys are sorted */
     struct fc_harvest_keys foreign, claimed;
     /* The keys that the source would publish, and that neither the feed nor its key lists have. */
     struct fc_harvest_keys absent;
+    struct fc_manual_deletions manual; /* it must not publish the deleted keys */
+    uint64_t excluded_public;          /* how many of those have a public record in this harvest */
     /* The foreign entries that were published by hand, which the operator could tell the source to
      * take over. They are divided by whether the source's record with that key is public. */
     struct fc_harvest_names by_hand_public, by_hand_private;

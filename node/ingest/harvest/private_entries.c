@@ -71,13 +71,13 @@ static void ignore_error(void *ctx, const char *name, const char *text)
 }
 
 /* Calls `each` with the key and document of every entry that the download would publish. */
-static enum fc_err each_entry(const struct fc_download *download, struct comparison *comparison,
+static enum fc_err each_entry(const struct fc_download *download, void *ctx,
                               enum fc_err (*each)(void *ctx, const char *key,
                                                   struct fc_span document))
 {
-    const struct fc_dcat_split split = {.ctx = comparison, .each = each, .fault = ignore_error};
+    const struct fc_dcat_split split = {.ctx = ctx, .each = each, .fault = ignore_error};
     return download->harvester->publishes_documents
-               ? fc_newest_each(download->catalogue.rdf, comparison, each)
+               ? fc_newest_each(download->catalogue.rdf, ctx, each)
                : fc_dcat_split(download->catalogue.rdf, &split);
 }
 
@@ -134,6 +134,65 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool an
         NULL;
     out->public_keys = comparison.keys;
     free(comparison.content_hashes.list);
+    return err;
+}
+
+/* Lists the sorted hashes of what the source shows without a credential. A failure leaves none. */
+static enum fc_err list_public(const struct fc_download *download, struct comparison *comparison)
+{
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], given_url[FC_SOURCE_URL_BYTES_MAX + 1];
+    struct fc_download anonymous = *download;
+    struct fc_private_crawl crawl = {0};
+    struct fc_private_entries seen = {0};
+    struct fc_error error = {0};
+    /* The oldest sources still have their password in their URLs. */
+    anonymous.url = fc_source_display_url(download->url, url);
+    anonymous.given_url =
+        download->given_url ? fc_source_display_url(download->given_url, given_url) : NULL;
+
+    enum fc_err err = FC_OK;
+    if (fc_private_entries_find(&anonymous, false, NULL, &crawl, &seen, &error) == FC_OK &&
+        !crawl.download.crawl.unchanged)
+        err = each_entry(&crawl.download, comparison, add_public);
+    fc_harvest_keys_sort(&comparison->content_hashes);
+    fc_private_crawl_finish(&crawl);
+    fc_private_entries_finish(&seen);
+    return err;
+}
+
+struct new_entries {
+    const struct fc_download *download;
+    const struct fc_harvest_keys *known;
+    struct comparison public;
+    bool has_public;
+};
+
+static enum fc_err hide_if_new(void *ctx, const char *key, struct fc_span document)
+{
+    struct new_entries *entries = ctx;
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    if (fc_part_is(fc_span_str(key)) || fc_harvest_keys_have(entries->known, &key_hash))
+        return FC_OK;
+
+    /* Most harvests bring nothing new, and then need no second download. */
+    const enum fc_err err =
+        entries->has_public ? FC_OK : list_public(entries->download, &entries->public);
+    entries->has_public = true;
+    const struct fc_hash content_hash = hash_key_and_content(&key_hash, document);
+    if (err != FC_OK || fc_harvest_keys_have(&entries->public.content_hashes, &content_hash))
+        return err;
+    entries->public.out->hidden_entries++;
+    return fc_harvest_names_add(&entries->public.out->hidden, fc_span_str(key));
+}
+
+enum fc_err fc_private_entries_find_new(const struct fc_download *download,
+                                        const struct fc_harvest_keys *known,
+                                        struct fc_private_entries *out)
+{
+    struct new_entries entries = {.download = download, .known = known, .public.out = out};
+    const enum fc_err err = each_entry(download, &entries, hide_if_new);
+    free(entries.public.keys.list);
+    free(entries.public.content_hashes.list);
     return err;
 }
 

@@ -38,6 +38,15 @@ FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonym
                                                 struct fc_private_crawl *crawl,
                                                 struct fc_private_entries *out,
                                                 struct fc_error *error);
+
+/* For a source whose audience nobody has chosen. `download` was made with the credential. Adds to
+ * `out->hidden` those of its entries that are not in the sorted `known`, and that a download
+ * without the credential lacks or shows differently. If that download fails, they all count as
+ * hidden. */
+FC_MUST_USE enum fc_err fc_private_entries_find_new(const struct fc_download *download,
+                                                    const struct fc_harvest_keys *known,
+                                                    struct fc_private_entries *out);
+
 void fc_private_entries_finish(struct fc_private_entries *entries);
 
 /* Discards a source's cached pages when it switches between anonymous and authenticated crawls: a

@@ -33,9 +33,10 @@ void fc_provider_harvest_end(struct fc_provider_harvest *harvest)
 }
 
 enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_source *source,
-                                        bool dry_run, struct fc_error *error)
+                                        struct fc_crawl_credential *credential, bool dry_run,
+                                        struct fc_error *error)
 {
-    struct fc_discovery discovery = {.url = source->url};
+    struct fc_discovery discovery = {.url = source->url, .credential = credential};
     struct fc_source stored;
     /* `kind` names the source's harvester, and is empty until its catalogue has been found. */
     if (!source->provider_added || source->kind[0])
@@ -47,8 +48,9 @@ enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_so
         return fc_error_set(error, FC_E_BOUND, "the catalogue's URL is longer than %d bytes",
                             FC_SOURCE_URL_BYTES_MAX);
     }
-    /* Copy the URL without any user name and password. */
-    (void)fc_source_display_url(discovery.found_url, source->catalogue);
+    (void)snprintf(source->catalogue, sizeof source->catalogue, "%.*s", FC_SOURCE_URL_BYTES_MAX,
+                   discovery.found_url);
+    fc_url_credentials_remove(source->catalogue);
     (void)snprintf(source->kind, sizeof source->kind, "%s", discovery.harvester->name);
     if (fc_source_is_list(source))
         err = fc_list_settings_write(home, source->name,

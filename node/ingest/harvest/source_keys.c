@@ -56,3 +56,11 @@ enum fc_err fc_source_keys_save(const struct fc_home *home, const char *name, co
     return fc_source_keys_write(home, name, file,
                                 fc_span(keys->list, keys->count * sizeof *keys->list));
 }
+
+enum fc_err fc_source_keys_save_or_remove(const struct fc_home *home, const char *name,
+                                          const char *file, const struct fc_harvest_keys *keys)
+{
+    if (keys->count > 0)
+        return fc_source_keys_save(home, name, file, keys);
+    return fc_source_keys_remove(home, name, file);
+}

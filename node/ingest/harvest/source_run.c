@@ -108,9 +108,10 @@ static enum fc_err write_state(struct fc_harvest_work *work)
     else if (!work->coverage.changes_only || counts->failed == 0)
         fc_coverage_advance(&work->coverage, state, &work->download.catalogue.inventory,
                             started_ms);
-    /* Make the next harvest a complete one if the node refused entries because a quota was full, or
-     * if the feed has entries that this source may have lost track of (unowned.c). */
-    if (work->publisher.full[0] || work->unowned > 0)
+    /* Make the next harvest a complete one if the node refused entries because a quota was full, if
+     * the feed has entries that this source may have lost track of (unowned.c), or if records wait
+     * for an audience. */
+    if (work->publisher.full[0] || work->unowned > 0 || work->skipped_private > 0)
         state->complete_ms = 0;
 
     state->entries =
@@ -194,14 +195,19 @@ static enum fc_err harvest_once(struct fc_harvest_work *work)
 {
     enum fc_err err = harvest_public(work);
     if (fc_work_is_mirror(work))
-        return err;
+        return err == FC_OK ? fc_work_end_exposure(work) : err;
     if (err == FC_OK && work->report.publisher)
         err = fc_work_publish_restricted(work);
     if (err == FC_OK && work->report.publisher)
         err = fc_work_end_list(work);
-    /* Pages with a held price must not count as unchanged in the next harvest. */
-    if (err == FC_OK && work->publisher.review.held > 0 && !work->options->dry_run &&
-        !work->nothing_public)
+    if (err == FC_OK && work->report.publisher)
+        err = fc_work_end_exposure(work);
+    if (err == FC_OK && work->report.publisher && !work->options->dry_run)
+        err = fc_manual_deletions_end(&work->publisher, work->source,
+                                      &work->restricted.no_longer_public);
+    /* Pages with a held price or record must not count as unchanged in the next harvest. */
+    if (err == FC_OK && work->publisher.review.held + work->skipped_private > 0 &&
+        !work->options->dry_run && !work->nothing_public)
         err = fc_crawl_forget(&work->download.crawl);
     /* A complete harvest ends the checks of a source that was restored from a backup.
      * `risks.is_certain` is set only if those checks ran, and could read the restricted offers. */

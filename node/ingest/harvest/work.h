@@ -45,6 +45,7 @@ struct fc_harvest_work {
     bool saw_all_public;           /* what the anonymous crawl lacks is certainly not public */
     size_t from_federation;        /* records skipped because they came from this federation */
     uint64_t withdrawn;            /* entries that were published and are now held back */
+    uint64_t skipped_private;      /* held-back records that the public pass had to skip */
     /* The number of entries that no source owns, but that this one seems to have published
      * (unowned.c). */
     uint64_t unowned;
@@ -94,6 +95,16 @@ FC_MUST_USE enum fc_err fc_work_publish(struct fc_harvest_work *work);
 
 /* Publishes the other records to the source's group, and adds them to the counts. */
 FC_MUST_USE enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work);
+
+/* -- work_exposure.c --------------------------------------------------------------------------- */
+
+/* These two do nothing unless an earlier release has signed the source's API key into its entries.
+ * The first deletes the entries that have it in their own keys, and gives the source the keys that
+ * replace those. Call it before the passes, with the publisher connected. */
+FC_MUST_USE enum fc_err fc_work_delete_exposed(struct fc_harvest_work *work);
+
+/* After both passes: records that the entries are free of the API key. Returns file errors. */
+FC_MUST_USE enum fc_err fc_work_end_exposure(struct fc_harvest_work *work);
 
 /* -- work_list.c ------------------------------------------------------------------------------- */
 

@@ -148,7 +148,8 @@ enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue)
 static uint64_t digest_seed_of(const struct fc_harvest_work *work)
 {
     const struct fc_source *source = work->source;
-    if (source->access == FC_SOURCE_FILTERED || work->download.harvester->load_state ||
+    if (source->access == FC_SOURCE_FILTERED || source->exposure.is_in_entries ||
+        work->download.harvester->load_state ||
         fc_contexts_snapshot_take(work->download.context_folder) != FC_OK)
         return 0;
     const uint64_t seed = fc_fnv(fc_contexts_snapshot_fingerprint(), fc_span_str(source->kind));
@@ -179,8 +180,8 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
     bool filtered = source->access == FC_SOURCE_FILTERED;
     enum fc_err err = fc_credential_create(source, &work->credential, &work->error);
     if (err == FC_OK)
-        err = fc_provider_source_discover(work->home, work->source, work->options->dry_run,
-                                          &work->error);
+        err = fc_provider_source_discover(work->home, work->source, work->credential,
+                                          work->options->dry_run, &work->error);
     if (err == FC_OK)
         err = fc_source_upgrade_kind(work->home, work->source, work->credential,
                                      work->options->dry_run);
@@ -201,7 +202,8 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
 
     /* Restricted records may change while the public pages do not. */
     work->download.ignore_cache = work->download.ignore_cache || fc_source_group(source) ||
-                                  work->restricted.own_keys.count > 0;
+                                  work->restricted.own_keys.count > 0 ||
+                                  source->exposure.is_in_entries;
     err = reread_if_entries_changed(work);
     if (err != FC_OK)
         return err;

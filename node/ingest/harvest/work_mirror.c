@@ -60,6 +60,13 @@ static void on_absent(void *ctx, const struct fc_own_row *own)
     add_key(ctx, own->row.key);
 }
 
+/* The rules name a register by its whole URL, and those from release 0.7 may have an API key in it.
+ * Only the URL's hash is published again. */
+static const char *named_url(const struct fc_source *source)
+{
+    return source->exposure.url[0] ? source->exposure.url : source->catalogue;
+}
+
 static enum fc_err import_rows(struct fc_harvest_work *work, struct fc_register_result *result)
 {
     const struct fc_harvest_options *options = work->options;
@@ -69,7 +76,7 @@ static enum fc_err import_rows(struct fc_harvest_work *work, struct fc_register_
                                      .deletes_max = options->deletes_max};
     struct mirroring mirroring = {work, FC_OK};
     const struct fc_register_import import = {.publisher = &work->publisher,
-                                              .mirror_url = work->source->catalogue,
+                                              .mirror_url = named_url(work->source),
                                               .bytes = fc_buf_span(&list->register_sheet),
                                               .options = {.encoding = "utf-8",
                                                           .is_mapped = true,
@@ -101,7 +108,7 @@ static enum fc_err save_outcome(struct fc_harvest_work *work,
         fc_price_list_checked_ms(&work->download.list, work->source->started_ms);
     const struct fc_list_check check = {is_confirmed ? checked_ms : 0,
                                         work->list_settings.settings.max_age_days, false};
-    enum fc_err err = fc_list_entry_publish(&work->publisher, work->source->catalogue, check);
+    enum fc_err err = fc_list_entry_publish(&work->publisher, named_url(work->source), check);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->new_keys, &work->old_keys);
     if (err == FC_OK)

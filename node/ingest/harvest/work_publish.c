@@ -45,6 +45,27 @@ static enum fc_err delete_gone(struct fc_harvest_work *work, const struct fc_har
     return err;
 }
 
+/* A source whose audience nobody has chosen updates what it has published, and adds only what is
+ * public without its credential. */
+static enum fc_err hold_back_new(struct fc_harvest_work *work)
+{
+    const struct fc_harvest_names *hidden = &work->held_back.hidden;
+    struct fc_harvest_keys known = {0};
+    enum fc_err err = fc_harvest_keys_merge(&known, &work->old_keys);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&known, &work->public_pass_skips);
+    if (err == FC_OK)
+        err = fc_private_entries_find_new(&work->download, &known, &work->held_back);
+    for (size_t i = 0; i < hidden->count && err == FC_OK; i++) {
+        const struct fc_hash key_hash = fc_key_hash(fc_span_str(hidden->list[i]));
+        err = fc_harvest_keys_add(&work->public_pass_skips, &key_hash);
+    }
+    fc_harvest_keys_sort(&work->public_pass_skips);
+    work->skipped_private = hidden->count;
+    free(known.list);
+    return err;
+}
+
 static enum fc_err publish_records(struct fc_harvest_work *work)
 {
     const struct fc_harvester *harvester = work->download.harvester;
@@ -75,6 +96,8 @@ static enum fc_err publish_records(struct fc_harvest_work *work)
      * The last argument says whether every record is known to have been delivered. */
     enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->download.catalogue,
                                            !harvest.part && !work->coverage.doubt[0]);
+    if (err == FC_OK && work->source->access == FC_SOURCE_UNCONFIRMED)
+        err = hold_back_new(work);
     if (err == FC_OK)
         err = import_entries(&harvest, work->download.catalogue.rdf, &work->report.counts);
     fc_report_end(&options->reporter);
@@ -166,7 +189,7 @@ static enum fc_err withdraw_private(struct fc_harvest_work *work)
         if (err == FC_OK)
             err = fc_harvest_keys_merge(&work->restricted.no_longer_public, &keys);
     } else if (work->options->dry_run) {
-        work->withdrawn = names.count;
+        work->withdrawn += names.count;
     } else if (err == FC_OK && names.count > 0) {
         err = fc_harvest_delete(&work->publisher, &names, &work->withdrawn);
     }
@@ -237,6 +260,7 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work, bool may_repla
         .is_first_harvest =
             work->state.mapping_version == 0 && pass->crawl.state.mapping_version == 0,
         .takes_over = work->options->takes_over || may_replace,
+        .restores_deleted = work->options->takes_over,
         .own_public = &work->old_keys,
         .own_restricted = &pass->own_keys};
     enum fc_err err = drop_records_from_own_federation(work);
@@ -244,8 +268,11 @@ static enum fc_err decide_ownership(struct fc_harvest_work *work, bool may_repla
         err = fc_ownership_decide(&request, &work->ownership);
     if (err == FC_OK && work->source->restored.needs_check)
         err = check_restored(work, &request);
+    work->source->counts.excluded = work->ownership.manual.deleted.count;
     if (work->options->dry_run)
         return err;
+    if (err == FC_OK)
+        err = fc_manual_deletions_save(work->home, work->source->name, &work->ownership.manual);
     if (err != FC_OK)
         return err;
     return fc_ownership_save(work->home, work->source->name, &work->ownership);
@@ -261,9 +288,13 @@ static enum fc_err prepare_passes(struct fc_harvest_work *work)
     if (err == FC_OK && !work->download.repeated)
         err = decide_ownership(work, may_replace);
     if (err == FC_OK)
+        err = fc_work_delete_exposed(work);
+    if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->public_pass_skips, &work->other_sources);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->public_pass_skips, &work->ownership.foreign);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&work->public_pass_skips, &work->ownership.manual.deleted);
     if (err == FC_OK)
         err = fc_harvest_keys_merge(&work->restricted_pass_skips, &work->public_pass_skips);
     if (err != FC_OK)

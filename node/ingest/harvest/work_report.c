@@ -20,20 +20,23 @@ static void set_counts(struct fc_harvest_work *work)
     struct fc_source_counts *to = &work->source->counts;
     const struct fc_harvest_counts *from = &work->report.counts;
     const struct fc_restricted_pass *pass = &work->restricted;
+    const uint64_t skipped = work->skipped_private + work->ownership.excluded_public;
+    const uint64_t elsewhere = from->elsewhere > skipped ? from->elsewhere - skipped : 0;
     *to = (struct fc_source_counts){
-        .entries = from->fresh + from->changed + from->unchanged + from->elsewhere + from->failed,
+        .entries = from->fresh + from->changed + from->unchanged + elsewhere + from->failed,
         .fresh = from->fresh,
         .changed = from->changed,
         .unchanged = from->unchanged,
         .deleted = from->deleted,
         .kept = work->deletion.too_many ? work->deletion.kept.count : 0,
         .missing = work->deletion.kept.count,
-        .elsewhere = from->elsewhere,
+        .elsewhere = elsewhere,
         .failed = from->failed,
         .values = fc_rdf_diagnostics_count_lossy(&work->download.catalogue.odds) + pass->bad_values,
         .held_back = pass->crawled ? 0 : work->held_back.hidden_entries,
         .restricted = pass->counts.fresh + pass->counts.changed + pass->counts.unchanged +
                       pass->deletion.kept.count,
+        .excluded = to->excluded,
         .reduced = work->held_back.reduced.count};
 }
 

@@ -32,6 +32,17 @@ enum fc_err fc_source_keys_write(const struct fc_home *home, const char *name, c
     return err;
 }
 
+enum fc_err fc_source_keys_copy(const struct fc_home *from, const struct fc_home *to,
+                                const char *name, const char *file)
+{
+    struct fc_buf keys = {0};
+    enum fc_err err = fc_source_keys_read(from, name, file, &keys);
+    if (err == FC_OK && keys.len > 0)
+        err = fc_source_keys_write(to, name, file, fc_buf_span(&keys));
+    fc_buf_finish(&keys);
+    return err;
+}
+
 enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name, const char *file)
 {
     char *path = fc_source_path(home, name, file);

@@ -16,6 +16,13 @@
 #define FC_SOURCE_CLAIMED_KEYS "claimed_keys"
 #define FC_SOURCE_FOREIGN_KEYS "foreign_keys"
 
+/* Deleted keys are those of its entries that someone has deleted by hand. Unpublished keys are
+ * those that it has tried to publish, without success so far. See
+ * node/ingest/harvest/manual_deletions.h.
+ */
+#define FC_SOURCE_DELETED_KEYS     "deleted_keys"
+#define FC_SOURCE_UNPUBLISHED_KEYS "unpublished_keys"
+
 /* Appends the hashes in one of the files above, for the source called `name`. A missing file is
  * empty. Returns FC_E_FORMAT if the file is damaged; also fails with FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_keys_read(const struct fc_home *home, const char *name,
@@ -28,6 +35,11 @@ FC_MUST_USE enum fc_err fc_source_keys_write(const struct fc_home *home, const c
 /* Deletes one of those files, if it exists. Returns the errors of fc_file_remove. */
 FC_MUST_USE enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name,
                                               const char *file);
+
+/* Copies one of those files to the source of the same name in another home, unless it is empty.
+ * Returns the errors of reading and writing it. */
+FC_MUST_USE enum fc_err fc_source_keys_copy(const struct fc_home *from, const struct fc_home *to,
+                                            const char *name, const char *file);
 
 /* Finds the participant that the source publishes as. Returns FC_E_MISSING if none has the key, id
  * or name in `source->as`, or an error of fc_config_load. */

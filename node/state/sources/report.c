@@ -12,15 +12,29 @@ static const char file_name[] = "report.json";
 enum fc_err fc_source_read_report(const struct fc_home *home, const char *name, struct fc_buf *out)
 {
     char *path = fc_source_path(home, name, file_name);
+    const size_t start = out->len;
     enum fc_err err = path ? fc_file_read(path, REPORT_BYTES_MAX, out) : FC_E_NOMEM;
     free(path);
+
+    /* The reports of earlier releases quote a URL with its key. */
+    struct fc_source source;
+    char key[FC_URL_BYTES];
+    if (err == FC_OK && out->len > start && fc_source_find(home, name, &source) == FC_OK)
+        out->len = start + fc_url_key_scrub(fc_source_exposed_key(&source, key), out->data + start,
+                                            out->len - start);
     return err;
 }
 
 enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
                                   struct fc_json_value **report)
 {
-    return fc_state_file_load(fc_source_path(home, name, file_name), REPORT_BYTES_MAX, report);
+    struct fc_buf text = {0};
+    *report = NULL;
+    enum fc_err err = fc_source_read_report(home, name, &text);
+    if (err == FC_OK)
+        err = fc_json_parse(fc_buf_span(&text), report, NULL);
+    fc_buf_finish(&text);
+    return err;
 }
 
 /* Copies a harvest's JSON object without the contents of its lists, which quote keys and values.

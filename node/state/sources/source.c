@@ -40,7 +40,28 @@ static enum fc_source_outcome parse_outcome(const char *name)
 
 bool fc_source_has_credential(const struct fc_source *source)
 {
-    return source->token_file[0] || source->login[0] || fc_token_supply_is_set(&source->token);
+    return source->token_file[0] || source->login[0] || source->url_key[0] ||
+           fc_token_supply_is_set(&source->token);
+}
+
+bool fc_source_url_has_credential(const char *url)
+{
+    return fc_url_credentials_find(url).data || fc_url_has_key(url);
+}
+
+enum fc_err fc_source_extract_credential(struct fc_source *source, char *url)
+{
+    fc_url_key_extract(url, source->url_key);
+    return fc_url_credentials_extract(url, source->login);
+}
+
+const char *fc_source_exposed_key(const struct fc_source *source, char out[FC_URL_BYTES])
+{
+    char url[sizeof source->exposure.url];
+    memcpy(url, source->exposure.url, sizeof url);
+    out[0] = '\0';
+    fc_url_key_extract(url, out);
+    return out;
 }
 
 const char *fc_source_group(const struct fc_source *source)
@@ -227,11 +248,36 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     bool filtered = source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
     fc_json_text(json, filtered ? "private_token_file" : "token_file", source->token_file);
     fc_json_text(json, "login", source->login);
+    fc_json_text(json, "url_key", source->url_key);
+    fc_json_text(json, "exposed_url", source->exposure.url);
+    fc_json_bool(json, "exposed_in_entries", source->exposure.is_in_entries);
     fc_token_supply_write(json, &source->token);
     fc_json_bool(json, "public", source->access == FC_SOURCE_PUBLIC);
+    fc_json_bool(json, "unconfirmed", source->access == FC_SOURCE_UNCONFIRMED);
     write_restored(json, &source->restored);
     fc_json_end(json);
     return fc_state_file_save(fc_source_path(home, source->name, "source.json"), json, 0600);
+}
+
+/* Settings without "url_key" are from release 0.7 or earlier, and have the key in their URLs.
+ * Returns whether such a release has harvested with a key. */
+static bool read_url_key(const struct fc_json_value *value, struct fc_source *source)
+{
+    struct fc_source_exposure *exposure = &source->exposure;
+    (void)get_text(value, "exposed_url", exposure->url, sizeof exposure->url);
+    exposure->is_in_entries = fc_json_as_bool(fc_json_get(value, "exposed_in_entries"));
+    if (get_text(value, "url_key", source->url_key, sizeof source->url_key) ||
+        !fc_url_has_key(source->url))
+        return false;
+
+    /* The search for the catalogue may have led to a URL without the key. */
+    const bool was_used = fc_url_has_key(source->catalogue);
+    memcpy(exposure->url, was_used ? source->catalogue : source->url, sizeof exposure->url);
+    fc_url_credentials_remove(exposure->url);
+    exposure->is_in_entries = true;
+    fc_url_key_extract(source->url, source->url_key);
+    fc_url_key_extract(source->catalogue, source->url_key);
+    return was_used;
 }
 
 /* Reads the credential, and derives the access mode from it. */
@@ -246,6 +292,9 @@ static void read_credential(const struct fc_json_value *value, struct fc_source 
     if (!source->token_file[0])
         (void)get_text(value, "private_token_file", source->token_file, sizeof source->token_file);
     fc_token_supply_read(value, &source->token);
+    const bool has_other_credential = fc_source_has_credential(source);
+    has_legacy_credential |= read_url_key(value, source) && !has_other_credential;
+    has_legacy_credential |= fc_json_as_bool(fc_json_get(value, "unconfirmed"));
 
     if (!has_legacy_credential && !fc_source_has_credential(source))
         source->access = FC_SOURCE_ANONYMOUS;
@@ -289,6 +338,7 @@ enum fc_err fc_source_write_state(const struct fc_home *home, const struct fc_so
     fc_json_uint(json, "ended_ms", source->ended_ms);
     fc_json_uint(json, "good_ms", source->last_good_ms);
     fc_json_uint(json, "next_ms", source->next_ms);
+    fc_json_uint(json, "feed_version", source->feed_version);
     fc_json_uint(json, "failures", source->failures);
     fc_json_text(json, "end", fc_source_outcome_name(source->outcome));
     fc_json_text(json, "text", source->text);
@@ -307,8 +357,11 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
     source->ended_ms = fc_state_file_number(value, "ended_ms");
     source->last_good_ms = fc_state_file_number(value, "good_ms");
     source->next_ms = fc_state_file_number(value, "next_ms");
+    source->feed_version = fc_state_file_number(value, "feed_version");
     source->failures = fc_state_file_number(value, "failures");
+    char exposed_key[FC_URL_BYTES];
     (void)get_text(value, "text", source->text, sizeof source->text);
+    fc_url_key_scrub_text(fc_source_exposed_key(source, exposed_key), source->text);
     source->outcome = parse_outcome(fc_json_get_text(value, "end"));
 #define GET_COUNT(id, name) source->counts.id = fc_state_file_number(value, name);
     FC_SOURCE_COUNT_TABLE(GET_COUNT)
@@ -404,8 +457,10 @@ enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **source
 
 const char *fc_source_display_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
 {
+    char key[FC_URL_BYTES];
     snprintf(out, FC_SOURCE_URL_BYTES_MAX + 1, "%s", url);
     fc_url_credentials_remove(out);
+    fc_url_key_extract(out, key);
     return out;
 }
 

@@ -15,6 +15,7 @@
 #include "node/state/home/home.h"
 #include "node/state/sources/token_supply.h"
 #include "node/state/sources/url_credentials.h"
+#include "node/state/sources/url_key.h"
 #include "store/util/json/json.h"
 
 enum {
@@ -56,6 +57,7 @@ const char *fc_source_outcome_name(enum fc_source_outcome end);
     X(held_back, "held_back")   /* entries that only the credential sees: not published */         \
     X(reduced, "reduced")       /* entries published without what only the credential sees */      \
     X(missing, "missing")       /* not in the catalogue but not deleted, for any reason */         \
+    X(excluded, "excluded")     /* deleted by hand, and so not harvested again */                  \
     X(restricted, "restricted") /* of the entries, those in its group */
 
 struct fc_source_counts {
@@ -69,7 +71,7 @@ struct fc_source_counts {
     X(ANONYMOUS, "anonymous")     /* it has no credential */                                       \
     X(FILTERED, "filtered")       /* only what it also shows without its credential */             \
     X(PUBLIC, "public")           /* all that its credential sees, by --public */                  \
-    X(UNCONFIRMED, "unconfirmed") /* the same, as it was added before that option existed */       \
+    X(UNCONFIRMED, "unconfirmed") /* nobody has chosen: what is public stays so, and no more */    \
     X(RESTRICTED, "restricted")   /* nothing is public: all goes to its group */
 
 enum fc_source_access {
@@ -102,6 +104,12 @@ struct fc_source_restored {
     char pause_reason[FC_SOURCE_TEXT_BYTES]; /* empty unless the restore has paused it */
 };
 
+/* Release 0.7 and earlier took an API key for a part of the URL, and published it. */
+struct fc_source_exposure {
+    char url[FC_SOURCE_URL_BYTES_MAX + 1]; /* as it was published; empty if no key was */
+    bool is_in_entries;                    /* until a complete harvest has replaced them */
+};
+
 struct fc_source {
     char name[FC_HOME_NAME_BYTES_MAX + 1];
 
@@ -123,7 +131,9 @@ struct fc_source {
     /* The Authorization header for the user and password in its URL. A token file takes
      * precedence. */
     char login[FC_LOGIN_BYTES];
-    /* a command or service that issues tokens; takes precedence over both */
+    char url_key[FC_URL_BYTES]; /* from the query of `url`; sent with any other credential */
+    struct fc_source_exposure exposure;
+    /* a command or service that issues tokens; takes precedence over a token file and a login */
     struct fc_token_supply token;
     enum fc_source_access access;
     /* --public: also publish the spreadsheet rows that are marked as restricted */
@@ -135,6 +145,7 @@ struct fc_source {
     uint64_t started_ms, ended_ms; /* of the last harvest, or 0 */
     uint64_t last_good_ms;         /* the last complete harvest */
     uint64_t next_ms;              /* when the next is due; 0 for at once */
+    uint64_t feed_version;         /* after the last harvest that could publish, or 0 */
     uint64_t failures;             /* consecutive failed harvests */
     bool is_harvesting;            /* a harvest has been running since `started_ms` */
     enum fc_source_outcome outcome;
@@ -157,7 +168,17 @@ void fc_source_confirm_audience(struct fc_source *source, bool is_public);
 
 bool fc_source_has_credential(const struct fc_source *source);
 
-/* Whether all that a credential sees would be published to everyone. */
+/* Whether `url` has a password or an API key in it. */
+bool fc_source_url_has_credential(const char *url);
+
+/* Moves a password and an API key from `url` to the source's credential. Returns the errors of
+ * fc_url_credentials_extract. The URL must be shorter than FC_URL_BYTES. */
+FC_MUST_USE enum fc_err fc_source_extract_credential(struct fc_source *source, char *url);
+
+/* Writes the API key that was published, which is empty if none was. Returns `out`. */
+const char *fc_source_exposed_key(const struct fc_source *source, char out[FC_URL_BYTES]);
+
+/* Whether what a credential sees is published to everyone. */
 bool fc_source_publishes_all(const struct fc_source *source);
 
 /* Returns the group that receives the source's non-public records, or NULL if there are no such
@@ -206,12 +227,17 @@ FC_MUST_USE enum fc_err fc_source_choose_name(const struct fc_home *home, const 
  * to a day. */
 uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms);
 
-/* Copies a URL without its user name and password, so that it may be shown. Returns `out`. */
+/* Copies a URL without its password and API key, so that it may be shown. Returns `out`. */
 const char *fc_source_display_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1]);
 
 /* Writes the warning for the operator of an FC_SOURCE_UNCONFIRMED source, and returns `out`.
  * Returns NULL for other sources. */
 const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
+
+/* Writes the advice to replace an API key that was published, and returns `out`. Returns NULL
+ * unless the source still uses such a key. Only the source's operator may see this. */
+const char *fc_source_exposure_text(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
+
 enum { FC_SOURCE_PAUSE_TEXT_BYTES = 3 * FC_SOURCE_TEXT_BYTES };
 
 /* Writes why a restore has paused the source, and what to do, and returns `out`. Returns NULL if no
@@ -223,6 +249,10 @@ const char *fc_source_pause_text(const struct fc_source *source,
  * held nothing back. */
 const char *fc_source_held_back_text(const struct fc_source *source,
                                      char out[FC_SOURCE_TEXT_BYTES]);
+
+/* Writes how many of its entries were deleted by hand and how to get them back, and returns `out`.
+ * Returns NULL if none were. */
+const char *fc_source_excluded_text(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
 
 /* Writes one source as JSON, without private fields. */
 void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source);
@@ -244,7 +274,7 @@ FC_MUST_USE enum fc_err fc_source_erase_report(const struct fc_home *home, const
 FC_MUST_USE enum fc_err fc_source_read_report(const struct fc_home *home, const char *name,
                                               struct fc_buf *out);
 
-/* Parses the report. The caller frees `*report`. Returns the errors of fc_state_file_load. */
+/* Parses the report. The caller frees `*report`. Returns those errors, or FC_E_JSON. */
 FC_MUST_USE enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
                                               struct fc_json_value **report);
 

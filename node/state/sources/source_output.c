@@ -1,6 +1,7 @@
 /* Describes a source for its operator and for the API, as text and as JSON. The functions are
  * declared in source.h. */
 #include <inttypes.h>
+#include <string.h>
 
 #include "node/state/sources/source.h"
 
@@ -13,11 +14,22 @@ static const char *const access_names[] = {
 const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
 {
     snprintf(out, FC_SOURCE_TEXT_BYTES,
-             "everything that its token or password gives access to is published to everyone. "
-             "Confirm that with \"fedcat source add %s --public\", or publish only what is visible "
-             "without it with \"fedcat source add %s --no-public\"",
-             source->name, source->name);
+             "records that only its token or password shows have been published to everyone, and "
+             "new ones are held back. Say who may read them: \"fedcat source add %s\" with "
+             "--public, --for GROUP or --no-public",
+             source->name);
     return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
+}
+
+const char *fc_source_exposure_text(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
+{
+    char key[FC_URL_BYTES];
+    if (!source->url_key[0] || strcmp(fc_source_exposed_key(source, key), source->url_key) != 0)
+        return NULL;
+    snprintf(out, FC_SOURCE_TEXT_BYTES,
+             "the API key in its URL has been published, and cannot be recalled. Replace the key "
+             "at the portal, and give the URL with the new one to \"fedcat source add\"");
+    return out;
 }
 
 /* Says who would receive the source's entries under the settings from the backup. */
@@ -59,7 +71,19 @@ const char *fc_source_held_back_text(const struct fc_source *source, char out[FC
              counts->held_back, counts->held_back == 1 ? "entry" : "entries", details,
              source->name);
     const bool held_back_any = counts->held_back + counts->reduced > 0;
-    return source->access == FC_SOURCE_FILTERED && held_back_any ? out : NULL;
+    const bool holds_back =
+        source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_UNCONFIRMED;
+    return holds_back && held_back_any ? out : NULL;
+}
+
+const char *fc_source_excluded_text(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
+{
+    snprintf(out, FC_SOURCE_TEXT_BYTES,
+             "%" PRIu64
+             " deleted by hand, and not harvested again. To undo that: fedcat source run "
+             "%s --take-over",
+             source->counts.excluded, source->name);
+    return source->counts.excluded > 0 ? out : NULL;
 }
 
 static void put_members(struct fc_json *json, const struct fc_source *source)
@@ -96,8 +120,11 @@ void fc_source_json(struct fc_json *json, const char *key, const struct fc_sourc
 
 void fc_source_json_own(struct fc_json *json, const char *key, const struct fc_source *source)
 {
+    char exposure[FC_SOURCE_TEXT_BYTES];
     fc_json_object(json, key);
     put_members(json, source);
+    if (fc_source_exposure_text(source, exposure))
+        fc_json_text(json, "key_warning", exposure);
     if (fc_source_group(source))
         fc_json_text(json, "group", source->group);
     if (source->restored.pause_reason[0])

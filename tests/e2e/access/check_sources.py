@@ -113,7 +113,7 @@ class Sources(unittest.TestCase):
     def test_connector(self):
         """New offer ids are no difference."""
         url = serve(self, self.respond).url + "/.well-known/dspace-version"
-        source = self.add(url, "--token-file", TOKEN_FILE)
+        source = self.add(url, "--token-file", TOKEN_FILE, "--for", "members")
         self.assertEqual((source["restricted"], source["reduced"]), (1, 0))
         self.assertIn("0 changed, 2 unchanged", self.harvest())
         self.assert_published(True, False)
@@ -121,7 +121,8 @@ class Sources(unittest.TestCase):
     def test_events(self):
         """Its documents are published as they are."""
         url = serve(self, self.respond).url + "/v2/credentials-events"
-        self.assertEqual(self.add(url, "--token-file", TOKEN_FILE)["restricted"], 1)
+        source = self.add(url, "--token-file", TOKEN_FILE, "--for", "members")
+        self.assertEqual(source["restricted"], 1)
         self.assert_published(True, False)
 
     def test_closed(self):
@@ -130,7 +131,7 @@ class Sources(unittest.TestCase):
         for self.anonymous_status in (401, 403):
             self.add(url, "--token-file", TOKEN_FILE, "--public")
             self.assert_published(True, True)
-            source = self.add(url, "--token-file", TOKEN_FILE)
+            source = self.add(url, "--token-file", TOKEN_FILE, "--no-public")
             self.assertEqual((source["result"], source["held_back"]), ("partly", 13))
             self.assert_published(False, False)
         self.anonymous_status = 200
@@ -140,11 +141,25 @@ class Sources(unittest.TestCase):
     def test_password(self):
         """A password in the URL is a credential too, and is shown nowhere."""
         url = serve(self, self.respond).url.replace("//", "//me:s3cret%40@") + "/catalog.ttl"
-        self.assertEqual(self.add(url)["restricted"], 12)
+        self.assertEqual(self.add(url, "--for", "members")["restricted"], 12)
         self.assert_published(True, False)
         self.add(self.name, "--public")
         self.assert_published(True, True)
         self.assertNotIn("s3cret", request("GET", "/v1/sources")[1] + fedcat("export").stdout)
+
+    def test_audience(self):
+        """A credential has no default audience, and a new one does not inherit --public."""
+        url = serve(self, self.respond).url + "/catalog.ttl"
+        for source, *options in ([url, "--token-file", TOKEN_FILE], [url + "?api_key=s3cret"],
+                                 [url.replace("//", "//me:s3cret%40@")]):
+            refused = fedcat("source", "add", source, "--any-address", *options)
+            self.assertEqual(refused.returncode, 2, refused.stdout)
+            self.assertIn("--no-public", refused.stdout)
+            self.assertNotIn("s3cret", refused.stdout)
+        self.add(url, "--token-file", TOKEN_FILE, "--public")
+        self.assertEqual(fedcat("source", "add", url, "--token-file", TOKEN_FILE).returncode, 2)
+        self.harvest()
+        self.assert_published(True, True)
 
     def test_reach(self):
         """It can take over an entry of its feed, but neither another feed's nor the reading key."""
@@ -201,17 +216,17 @@ class Sources(unittest.TestCase):
         self.assertIn("fail until keys/feed-later.key exists", added.stdout)
 
     def test_earlier(self):
-        """A source of an earlier release goes on as before, with a warning."""
+        """A source of an earlier release has no audience, and so publishes nothing private."""
         url = serve(self, self.respond).url + "/catalog.ttl"
         folder = HOME / "sources" / self.name
         folder.mkdir(parents=True)
         settings = {"url": url.replace("//", "//me:s3cret%40@"), "any_address": True,
                     "paused": True, "token_file": str(TOKEN_FILE)}
         (folder / "source.json").write_text(json.dumps(settings))
-        advice = "published to everyone.*source add earlier --public.*earlier --no-public"
+        advice = "held back.*source add earlier.*--public.*--no-public"
         self.assertRegex(self.harvest(), advice)
         self.assertRegex(fedcat("source", "list").stdout, advice)
-        self.assert_published(True, True)
+        self.assert_published(False, False)  # even the open dataset has a private distribution
         for path in ("/v1/sources", "/sources/earlier"):
             self.assertNotIn("s3cret", request("GET", path)[1])
         self.assertIsNone(self.add(self.name, "--no-public")["warning"])

@@ -126,13 +126,63 @@ class Ownership(OneSource):
                 self.begin(kind)
                 keys = [json.loads(it)["key"] for it in self.command("list", "--json").splitlines()]
                 self.by_hand("publish", keys[0])
-                self.command("delete", keys[1])
-                self.assertIn("1 new, 1 changed", self.command("source", "run", "it"))
+                self.assertIn("0 new, 1 changed", self.command("source", "run", "it"))
         self.begin(DataJson)
         self.by_hand("publish", "https://other.example/1")
         self.portal.requests.clear()
         self.node.harvest()
         self.assertEqual([status for status, _ in self.portal.requests], [304])
+
+
+class DeletedByHand(OneSource):
+    """An entry that someone has deleted does not return."""
+
+    def test_it_stays_deleted(self):
+        """Also if its record changes, and whether the source is read in full or for changes."""
+        for kind in DataJson, Ckan:
+            with self.subTest(kind.__name__):
+                self.begin(kind)
+                self.command("delete", self.key_of("rec377"))
+                self.portal.edit("rec000")
+                self.assertIn("0 new, 1 changed", self.command("source", "run", "it"))
+                self.portal.edit("rec377")
+                self.assertIn("1 deleted by hand", self.command("source", "run", "it"))
+                self.command("source", "run", "it", "--anew")
+                self.assertEqual(self.node.names(), set(self.portal.live) - {"rec377"})
+                self.assertIn("1 new", self.command("source", "run", "it", "--take-over"))
+                self.assertNotIn("by hand", self.command("source", "list"))
+
+    def test_a_restricted_entry(self):
+        """It has another key in the feed."""
+        self.begin(DataJson)
+        self.command("source", "add", "it", "--for", "members")
+        self.node.harvest()
+        self.command("delete", FIRST)
+        self.assertIn("0 new, 0 changed, 5 unchanged", self.command("source", "run", "it"))
+
+    def test_a_backup_remembers_it(self):
+        """A restored source would otherwise take the record for a new one."""
+        self.begin(DataJson)
+        self.command("delete", FIRST)
+        self.node.harvest()
+        backup = self.node.home.with_name(self.node.home.name + "-backup")
+        self.command("backup", backup)
+        self.assertEqual(len((backup / "sources/it/deleted_keys").read_bytes()), 32)
+
+    def test_a_refused_record_is_not_taken_for_deleted(self):
+        """The source owns its key, although the feed has never had it."""
+        self.begin(DataJson)
+        self.portal.edit("rec262")
+        keywords = [f"{number} " + "long " * 200000 for number in range(20)]
+        self.rewrite(r'(rec262", *)("title")', rf'\1"keyword": {json.dumps(keywords)}, \2')
+        self.assertIn("1 failed", self.node.harvest().stdout)
+        self.rewrite(r"\Z", "")
+        self.assertIn("1 new", self.command("source", "run", "it", "--anew"))
+
+    def key_of(self, name):
+        """The key of a record's entry."""
+        entries = self.command("list", "--json").splitlines()
+        return next(json.loads(it)["key"] for it in entries if name in it)
 
 
 class Refusals(OneSource):

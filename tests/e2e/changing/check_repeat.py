@@ -40,8 +40,6 @@ class Repeat(OneSource):
         key = "https://data.example/rec000"
         other = self.node.home / "other.jsonld"
         other.write_text(json.dumps({"@id": key, "@type": DATASET}))
-        self.command("delete", key)
-        self.converts_once("1 new, 0 changed")
         self.command("publish", other)
         self.converts_once("0 new, 1 changed")
         self.command("import", "--keep", other)

@@ -52,7 +52,7 @@ for key in dkan:{budget,trees}; do fc solo delete "urn:fedcat:data-json:$key" >o
 fc solo import North.json >out 2>&1
 echo secret >token
 add south "${site/127.0.0.1/localhost}/South/data.json"
-add north "$site/North/data.json" --token-file "$SCRATCH/token"
+add north "$site/North/data.json" --token-file "$SCRATCH/token" --for members
 expect 3 fc solo source run south >out 2>&1
 says 'no source owns them'
 for _ in 1 2; do

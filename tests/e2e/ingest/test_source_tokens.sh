@@ -89,7 +89,7 @@ says 'mutually exclusive' check "${dcp[@]}" --token-command true
 found solo
 stop solo
 says 'rejected the user name and password' \
-    fc solo source add "http://me:s3cr3t@${host#http://}/dsp" --any-address
+    fc solo source add "http://me:s3cr3t@${host#http://}/dsp" --any-address --no-public
 says 'rejected the user name and password' \
     fc solo source check "http://me:s3cr3t@${host#http://}/dsp" --any-address
 

@@ -252,6 +252,8 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
                                   const struct fc_harvest_result *result, enum fc_err err)
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
+    if (fc_source_exposure_text(source, text))
+        fc_cli_warn(cli, "%s: %s", source->name, text);
     if (result->was_paused)
         return refuse_paused(cli, source);
     if (err != FC_OK)
@@ -260,6 +262,8 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
 
     if (fc_source_warning(source, text) || fc_source_held_back_text(source, text))
         fc_cli_warn(cli, "%s: %s", source->name, text);
+    if (fc_source_excluded_text(source, text))
+        fc_cli_note(cli, "%s: %s", source->name, text);
     /* "Held back" records are visible only with the source's credential, and were not published. */
     print_names(&result->hidden, "held back", cli);
     print_names(&result->reduced, "partly held back", cli);

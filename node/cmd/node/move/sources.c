@@ -73,15 +73,10 @@ static bool may_add(struct fc_copy *copy, const struct fc_source *source)
 
 static enum fc_err copy_key_files(const struct fc_copy *copy, const char *name)
 {
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < KEY_FILES && err == FC_OK; i++) {
-        struct fc_buf keys = {0};
-        err = fc_source_keys_read(&copy->move->origin.cli.home, name, key_files[i], &keys);
-        if (err == FC_OK && keys.len > 0)
-            err = fc_source_keys_write(&copy->move->cli->home, name, key_files[i],
-                                       fc_buf_span(&keys));
-        fc_buf_finish(&keys);
-    }
+    const struct fc_home *from = &copy->move->origin.cli.home, *to = &copy->move->cli->home;
+    enum fc_err err = fc_source_keys_copy(from, to, name, FC_SOURCE_DELETED_KEYS);
+    for (size_t i = 0; i < KEY_FILES && err == FC_OK; i++)
+        err = fc_source_keys_copy(from, to, name, key_files[i]);
     return err;
 }
 

@@ -1,5 +1,5 @@
 /* Backs up and restores sources. A backup has each source's settings, without secrets, and the
- * hashes of the keys of its public entries.
+ * hashes of the keys of its public entries and of those that were deleted by hand.
  *
  * The operator may have changed a source since the backup. Harvesting with the old settings could
  * then publish offers that are now restricted, or bring back deleted entries. A restored source is
@@ -17,11 +17,17 @@
 #include "node/state/sources/published.h"
 #include "store/core/record/restricted.h"
 
-/* Removes the password, the token command, and any credentials in the URLs. The command is removed
- * because its arguments may be secret, and because a backup must not make a node run a program. A
- * source that loses its password or command is paused. */
+/* Removes the password, the API key, the token command, and any credentials in the URLs. The
+ * command is removed because its arguments may be secret, and because a backup must not make a node
+ * run a program. A source that loses one of them is paused. */
 static void remove_secrets(struct fc_source *source)
 {
+    char advice[FC_SOURCE_TEXT_BYTES];
+    /* A key that has been published is no secret, and the source still has to replace it. */
+    if (source->url_key[0] && !fc_source_exposure_text(source, advice)) {
+        source->url_key[0] = 0;
+        fc_source_pause(source);
+    }
     if (source->login[0] || source->token.command[0])
         fc_source_pause(source);
     source->token.command[0] = 0;
@@ -56,6 +62,8 @@ enum fc_err fc_backup_sources_save(const struct fc_home *home, const struct fc_h
         err = fc_source_write(backup, &sources[i], false);
         if (err == FC_OK)
             err = save_keys(home, backup, sources[i].name);
+        if (err == FC_OK)
+            err = fc_source_keys_copy(home, backup, sources[i].name, FC_SOURCE_DELETED_KEYS);
         if (err == FC_OK)
             err = fc_list_settings_copy(home, backup, sources[i].name, &(bool){false});
     }
@@ -144,6 +152,9 @@ static enum fc_err write_restored(const struct restoring *restoring, struct fc_s
     bool has_program = false;
     fc_source_pause(&paused);
     enum fc_err err = fc_source_write(restoring->home, &paused, false);
+    if (err == FC_OK)
+        err = fc_source_keys_copy(restoring->backup, restoring->home, source->name,
+                                  FC_SOURCE_DELETED_KEYS);
     if (err == FC_OK)
         err = fc_list_settings_copy(restoring->backup, restoring->home, source->name, &has_program);
     if (has_program)
@@ -331,7 +342,8 @@ static void report_source(const struct fc_cli *cli, const struct fc_source *sour
                     source->name, source->name, source->name);
     else if (source->paused)
         fc_cli_warn(cli,
-                    "source %s is paused; if it needs a password or a token command, add it again",
+                    "source %s is paused; if it needs a password, an API key or a token command, "
+                    "add it again",
                     source->name);
     else if (source->restored.needs_check && fc_source_publishes_all(source))
         fc_cli_warn(cli,

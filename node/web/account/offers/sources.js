@@ -84,12 +84,24 @@ async function openSourceList(page) {
     { title: t("participant.entries"), number: true, show: (it) => number(it.entries) },
   ];
 
+  /* "Everyone" is preselected, so it is no decision about what an API key in the address shows. */
+  const add = async () => {
+    const json = { url: url.value };
+    try {
+      return await send("POST", path, { json, query: audience.query() });
+    } catch (problem) {
+      if (/** @type {any} */ (problem).code !== "SOURCE_AUDIENCE") throw problem;
+      if (!(await askToConfirm(t("offers.source_key_ask"), t("offers.source_add")))) return {};
+      return send("POST", path, { json, query: [["public", "true"]] });
+    }
+  };
+
   const submit = async (/** @type {Event} */ event) => {
     event.preventDefault();
     error.textContent = "";
     try {
-      const { source } = await send("POST", path, { json: { url: url.value }, query: audience.query() });
-      page.go(`${HOME}/sources/${source.name}`);
+      const { source } = await add();
+      if (source) page.go(`${HOME}/sources/${source.name}`);
     } catch (problem) {
       error.textContent = errorText(problem);
       url.setAttribute("aria-invalid", "true");
