@@ -44,6 +44,7 @@ struct input {
     bool yes;
     char **paths; /* the FILE arguments */
     int path_count;
+    bool has_files; /* also after those that needed no signature have left `paths` */
 };
 
 static const struct fc_option options[] = {
@@ -52,7 +53,7 @@ static const struct fc_option options[] = {
      "in keys/)",
      FC_TEXTS(common.keys, common.key_count)},
     {"yes", 'y', NULL,
-     "Sign everything that is pending, not only FILE, without prompting. Items that need "
+     "Sign what is in FILE, or without FILE all that is pending, and do not ask. Items that need "
      "a closer look, such as readmissions, possible duplicates and declined items, are skipped",
      FC_FLAG(yes)},
     {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
@@ -102,6 +103,7 @@ static void check(struct argp_state *state)
         else
             argp_error(state, "--send takes at most %d URLs", SEND_URLS_MAX);
     input->path_count = files;
+    input->has_files = files > 0;
 
     if (input->hash && (input->only_count > 0 || input->yes))
         argp_error(state, "--hash cannot be combined with --only or --yes");
@@ -154,18 +156,33 @@ static enum fc_exit choose_hash(struct fc_cli *cli, const char *text, struct fc_
     return FC_EXIT_MISSING;
 }
 
-/* Chooses every item, except those already signed with these keys and those that need an explicit
- * choice: lapsed decisions that no current governor signed (`unverified`), declined items,
- * readmissions, possible duplicates, overtaken proposals, records with extreme numbers, and moving
- * members whose details differ. With `only_pairs`, nothing but moving members is considered. */
-static void choose_all(const struct fc_cli *cli, const struct fc_ledger *ledger, bool only_pairs,
+/* Narrows what is signed in bulk. */
+struct scope {
+    bool only_pairs; /* moving members */
+    bool only_named; /* the items of the FILE arguments */
+};
+
+/* Chooses every item in the scope, except those already signed with these keys and those that need
+ * an explicit choice: lapsed decisions that no current governor signed (`unverified`), declined
+ * items, readmissions, possible duplicates, overtaken proposals, records with extreme numbers,
+ * renamings that would make copies a member's own, and moving members whose details differ. */
+static void choose_all(const struct fc_cli *cli, const struct fc_ledger *ledger, struct scope scope,
                        struct fc_review *review)
 {
+    size_t others = 0;
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        item->chosen =
-            !item->signed_here && !item->unverified && (!only_pairs || item->continuation.len > 0);
+        item->chosen = !item->signed_here && !item->unverified &&
+                       (!scope.only_pairs || item->continuation.len > 0);
+        if (item->chosen && scope.only_named && !item->named) {
+            item->chosen = false;
+            others++;
+        }
     }
+    if (others > 0)
+        fc_cli_note(cli, "%zu not signed, because %s not in the file; see fedcat review", others,
+                    others == 1 ? "it is" : "they are");
+    fc_review_skip_renamings(cli, review);
     fc_review_skip_differing(cli, review);
     fc_review_skip_declined(cli, review);
     fc_review_skip_readmissions(cli, review);
@@ -182,7 +199,7 @@ static bool choose_numbers(const struct fc_cli *cli, const struct fc_ledger *led
     for (size_t i = 0; i < review->count; i++)
         review->items[i].chosen = false;
     if (strcmp(text, "all") == 0)
-        choose_all(cli, ledger, false, review);
+        choose_all(cli, ledger, (struct scope){0}, review);
     if (strcmp(text, "all") == 0 || strcmp(text, "none") == 0)
         return true;
     while (*text) {
@@ -417,12 +434,13 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
         return choose_hash(cli, input->hash, review);
     if (input->only_count > 0)
         return choose_ids(cli, input, review);
+    const struct scope scope = {input->continuing != NULL, input->has_files};
     if (input->continuing && !input->yes && own_keys->count > 0) {
-        choose_all(cli, ledger, true, review);
+        choose_all(cli, ledger, scope, review);
         return fc_review_confirm_continuing(cli, review);
     }
     if (input->yes)
-        choose_all(cli, ledger, input->continuing != NULL, review);
+        choose_all(cli, ledger, scope, review);
     else if (own_keys->count > 0 && review->count > 0 && !cli->json)
         return prompt_for_choice(cli, ledger, review);
     else if (has_incomplete_item(review) && !cli->json)
@@ -567,7 +585,7 @@ static enum fc_exit run_review(struct fc_cli *cli, const struct input *input, co
     if (status == FC_EXIT_OK && !cli->json)
         fc_review_print(cli, &review, ledger);
     if (status == FC_EXIT_OK)
-        fc_review_warn_of_renamings(cli, ledger, !input->common.records, &review);
+        fc_review_find_renamings(cli, ledger, !input->common.records, &review);
     if (status == FC_EXIT_OK)
         status = choose(cli, input, ledger, own_keys, &review);
     fc_review_choose_parts(&review);

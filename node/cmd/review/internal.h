@@ -129,9 +129,13 @@ enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t c
 
 /* -- review_renamings.c ------------------------------------------------------------------------ */
 
-/* Warns of each item that gives a member the name of a provider whose offers it copies. */
-void fc_review_warn_of_renamings(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
-                                 const struct fc_review *review);
+/* Marks and warns of each item that gives a member the name of a provider whose offers it copies.
+ */
+void fc_review_find_renamings(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
+                              struct fc_review *review);
+
+/* Deselects the marked items. */
+void fc_review_skip_renamings(const struct fc_cli *cli, struct fc_review *review);
 
 /* -- review_warnings.c ------------------------------------------------------------------------- */
 

@@ -88,7 +88,10 @@ static enum fc_err reissue_unfinished(struct reissue *reissue)
         struct fc_record old = reissue->review->items[i].parsed;
         const struct fc_held *old_charter = fc_ledger_charter_of(reissue->ledger, &old);
         if (old_charter && old_charter != reissue->charter) {
+            const size_t count = reissue->review->count;
             err = add_reissued(reissue, &old);
+            if (reissue->review->count > count)
+                reissue->review->items[count].named = reissue->review->items[i].named;
             fc_review_remove(reissue->review, i);
         }
     }

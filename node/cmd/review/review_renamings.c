@@ -46,12 +46,12 @@ static enum fc_err count_copies(struct fc_client *client, const struct fc_certif
     return in.err;
 }
 
-void fc_review_warn_of_renamings(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
-                                 const struct fc_review *review)
+void fc_review_find_renamings(struct fc_cli *cli, const struct fc_ledger *ledger, bool on_node,
+                              struct fc_review *review)
 {
     struct fc_client *client = NULL;
     for (size_t i = 0; i < review->count; i++) {
-        const struct fc_review_item *item = &review->items[i];
+        struct fc_review_item *item = &review->items[i];
         struct fc_certificate renamed;
         uint64_t copies = 0;
         if (!read_renaming(&item->parsed, ledger, &renamed))
@@ -68,6 +68,21 @@ void fc_review_warn_of_renamings(struct fc_cli *cli, const struct fc_ledger *led
                         "copies (%" PRIu64 " now). They would count as its own, with its "
                         "attestations",
                         fc_hex_of(&item->stable_id), copies);
+        item->adopts_copies = copies > 0;
     }
     fc_client_close(client);
+}
+
+void fc_review_skip_renamings(const struct fc_cli *cli, struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (!item->chosen || !item->adopts_copies || fc_tally_complete(&item->tally))
+            continue;
+        item->chosen = false;
+        review->skipped = true;
+        const char *hex = fc_hex_of(&item->stable_id);
+        fc_cli_warn(cli, "%.8s was not signed. If the member is that provider, use --only %.8s",
+                    hex, hex);
+    }
 }

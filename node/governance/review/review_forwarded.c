@@ -67,8 +67,10 @@ void fc_review_keep_one_certificate(struct fc_review *review)
     for (size_t i = review->count; i-- > 0;) {
         struct fc_review_item *item = &review->items[i];
         bool superseded = false;
-        for (size_t j = 0; j < review->count && !superseded; j++)
+        for (size_t j = 0; j < review->count && !superseded; j++) {
             superseded = supersedes(&review->items[j], item);
+            review->items[j].named |= superseded && item->named;
+        }
         if (superseded)
             fc_review_remove(review, i);
     }

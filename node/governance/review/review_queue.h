@@ -53,6 +53,7 @@ struct fc_review_item {
     struct fc_buf duplicates;
     struct fc_buf shared_site;
     struct fc_buf conflicts;
+    bool adopts_copies; /* it gives a member the name of a provider whose offers it copies */
 
     /* These three flags decide whether a readmission is held back; see fc_review_is_on_hold.
      * `named` says that the item came from a file named on the command line. */

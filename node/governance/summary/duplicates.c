@@ -425,9 +425,11 @@ enum fc_exit fc_duplicates_confirm(struct fc_cli *cli, const struct fc_ledger *l
 
     struct fc_ask ask;
     fc_ask_begin(&ask, cli);
-    bool proceed = !has_duplicates || !ask.terminal || fc_ask_yes(&ask, "Sign anyway", false);
+    bool proceed = !has_duplicates || (ask.terminal && fc_ask_yes(&ask, "Sign anyway", false));
     fc_ask_finish(&ask);
     if (!proceed)
-        fc_cli_warn(cli, "nothing was signed");
+        fc_cli_warn(cli,
+                    "nothing was signed. If it is no duplicate, give the file to fedcat review, "
+                    "and choose it with --only ID");
     return proceed ? FC_EXIT_OK : FC_EXIT_REFUSED;
 }

@@ -31,8 +31,9 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
 void fc_duplicates_describe_site(const struct fc_duplicates *index, const struct fc_record *record,
                                  struct fc_buf *out, struct fc_json *json);
 
-/* Warns of duplicates in a file that is about to be signed, and on a terminal asks whether to
- * continue. Also compares with the applications that wait on this node. `ledger` may be NULL. */
+/* Warns of duplicates in a file that is about to be signed, and refuses it unless the governor
+ * agrees at a terminal. Also compares with the applications that wait on this node. `ledger` may be
+ * NULL. */
 enum fc_exit fc_duplicates_confirm(struct fc_cli *cli, const struct fc_ledger *ledger,
                                    const struct fc_record_file *file);
 

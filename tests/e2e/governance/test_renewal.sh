@@ -110,8 +110,9 @@ expect 3 sign name.app url.app did.app twin1.app twin2.app honest.app --yes --js
 [ "$(members)" = $((before + 1)) ] || fail "--yes admitted a duplicate"
 sign url.app --only "$(jq -r '.items[1].id' out)" | grep "WARNING: possible duplicate" >/dev/null
 [ "$(members)" = $((before + 2)) ] || fail "--only did not sign"
-fc one admit name.app "${both[@]}" </dev/null >/dev/null 2>err
+expect 5 fc one admit name.app "${both[@]}" --out name.cert --submit </dev/null >/dev/null 2>err
 grep -q "may be a duplicate: same name" err
+[[ ! -e name.cert && $(members) = $((before + 2)) ]] || fail "admit has signed a duplicate in a script"
 
 # -- the records file, for a governor without a node
 fc desk records "$page" --federation "$federation" -o fetched.fcr --json | jq -e ".participants == $(members)" >/dev/null

@@ -40,7 +40,7 @@ apply beta
 shows "1 need more" fc hub review beta.fcr --yes
 expect 2 fc hub review --only "$(item)" --key bruno.key --days 10 >out 2>&1
 grep -q "do not apply" out || fail "$(cat out)"
-expect 2 fc hub review alpha.fcr --yes --key bruno.key --quota-entries 7 >out 2>&1
+expect 2 fc hub review alpha.fcr --only "$(item)" --key bruno.key --quota-entries 7 >out 2>&1
 shows "1 dropped" fc hub review --drop "$(item)"
 [ "$(pending)" = 0 ] || fail "the dropped item is still pending"
 refused 4 "no pending" fc hub review --drop 0123abcd

@@ -78,3 +78,6 @@ finds attested:iso-27001 "compute large"
 apply_as 'Nimbus "Inc"'
 fc hub review name.fcr >out 2>&1
 said "the name of a provider whose offers it copies (1 now)"
+expect 3 fc hub review name.fcr --yes >out 2>&1
+said "If the member is that provider, use --only"
+finds "provider:cirrus origin:own" "compute large typed"
