@@ -101,6 +101,8 @@ moves 0 shop "$url" backup --recovery shop.keys/recovery-operator.key
 said "Tenant, with 1 entry: its recovery key was not given"
 said "they need its reading key"
 moves 0 shop "$url" backup --recovery shop.keys
+said "Tenant is hosted, and stays"
+moves 0 shop "$url" backup --recovery shop.keys --recovery shop.keys/recovery-tenant.example.key
 # The old federation's records are compared as they were before the capture.
 runs 3 new-agency review --continuing agency --key ./nora.key --yes
 said "the old governors had revoked it"

@@ -62,7 +62,7 @@ is "$(cat restricted.before)" restricted_listing new-shop operator
 
 # A member who arrives with another reading key waits for the provider's word.
 rm shop.keys/reading-*
-moves 3 shop new.fcr before-takedown --recovery shop.keys
+moves 3 shop new.fcr before-takedown --recovery shop.keys/recovery-tenant.example.key
 admit_all
 moves 3 shop new.fcr before-takedown
 said "its reading key: give the folder"

@@ -85,6 +85,26 @@ static bool home_is_member_node(const struct applying *applying)
     return fc_identity_by_node(applying->ledger, home, &node_key, &member);
 }
 
+/* `key export` also saves the keys of a hub's hosted providers, who have not asked to move. */
+static bool is_unnamed_guest(void *ctx, const struct fc_owner *owner)
+{
+    const struct applying *applying = ctx;
+    const struct fc_origin *origin = &applying->move->origin;
+    const struct fc_hash *old_operator = fc_origin_key_holder(origin, origin->operator_name);
+    struct fc_participant member;
+    struct pair pair;
+    if (owner->is_named || (old_operator && fc_hash_eq(old_operator, &owner->id)) ||
+        find_pair(&applying->saved, &owner->id, &pair) || is_member(applying->ledger, &owner->id) ||
+        fc_ledger_participant(origin->ledger, &owner->id, &member) != FC_OK)
+        return false;
+    const struct fc_certificate *certificate = &member.certificate->certificate;
+    if (!fc_key_is_zero(&certificate->node_key))
+        return false;
+    fc_cli_note(applying->cli, "%.*s is hosted, and stays. To move it too, add --recovery %s",
+                (int)certificate->name.len, (const char *)certificate->name.data, owner->path);
+    return true;
+}
+
 /* The old operator runs the new node too. If it does not move, the first owner does. Movers who
  * come to a home that has an operator are hosted there. */
 static enum fc_exit choose_operator(struct applying *applying, const struct fc_owners *owners)
@@ -147,7 +167,8 @@ static enum fc_exit make_node(struct applying *applying, struct fc_ask *ask)
     return fc_operator_make(applying->cli, &details);
 }
 
-/* Reads the configuration and the ledger afresh. A home without a store has no ledger. */
+/* Reads the configuration and the ledger afresh. A home has no ledger until its store is complete.
+ * The files named here are written after that, so an interrupted first run has left none. */
 static enum fc_exit load_new_home(struct applying *applying)
 {
     fc_config_free(applying->config);
@@ -156,7 +177,10 @@ static enum fc_exit load_new_home(struct applying *applying)
     applying->ledger = NULL;
     if (fc_cli_config(applying->cli, &applying->config) != FC_OK)
         return applying->cli->status;
-    if (!fc_home_has(&applying->cli->home, "store/data.mdb"))
+    const struct fc_home *home = &applying->cli->home;
+    if (!fc_home_has(home, "store/data.mdb") ||
+        !(fc_home_has(home, "bootstrap.json") || fc_home_has(home, "fedcat.sock") ||
+          fc_home_has(home, "feed-keys.json") || fc_home_has(home, application_file)))
         return FC_EXIT_OK;
     return fc_governance_of_node(applying->cli, true, &applying->ledger);
 }
@@ -506,11 +530,14 @@ static void submit_open_pairs(struct applying *applying, struct fc_join_request 
 
 /* Creates the new home if necessary, and gets the charter that the pairs must name. */
 static enum fc_exit enter_federation(struct applying *applying, struct fc_join_request *join,
-                                     struct fc_ask *ask, const struct fc_owners *owners)
+                                     struct fc_ask *ask, struct fc_owners *owners)
 {
     enum fc_exit status = load_new_home(applying);
     if (status == FC_EXIT_OK)
         status = read_saved_pairs(applying);
+    /* A folder with a single key says whose it is. */
+    if (status == FC_EXIT_OK && owners->count > 1)
+        fc_owners_leave_out(applying->cli, owners, is_unnamed_guest, applying, NULL);
     if (status == FC_EXIT_OK)
         status = choose_operator(applying, owners);
     if (status == FC_EXIT_OK && applying->new_operator)
@@ -534,7 +561,7 @@ static enum fc_exit enter_federation(struct applying *applying, struct fc_join_r
 }
 
 enum fc_exit fc_move_apply(struct fc_move *move, struct fc_join_request *join, struct fc_ask *ask,
-                           struct fc_operator *details, const struct fc_owners *owners)
+                           struct fc_operator *details, struct fc_owners *owners)
 {
     struct applying applying = {.move = move, .cli = move->cli, .details = details};
     enum fc_exit status = enter_federation(&applying, join, ask, owners);

@@ -20,8 +20,8 @@ static const struct fc_option options[] = {
     {"from", 0, "OLD-HOME", "The old node's home, or a backup of it; it is only read",
      FC_TEXT(from)},
     {"recovery", 0, "FILE|DIR",
-     "The recovery key of a participant who moves, or a folder from fedcat key export (may be "
-     "repeated)",
+     "The recovery key of a participant who moves, or a folder from fedcat key export. A hosted "
+     "participant moves only if its own key file is named (may be repeated)",
      FC_TEXTS(key_places, key_place_count)},
     {"new-audience", 0, NULL,
      "Also copy what was meant only for the old federation's members, although the new "

@@ -89,9 +89,10 @@ struct fc_move {
 /* -- applications.c ---------------------------------------------------------------------------- */
 
 /* Creates the new home if necessary, applies for each owner that has not applied yet, and submits
- * the applications that are still open. Then lists the movers of this and all earlier runs. */
+ * the applications that are still open. Then lists the movers of this and all earlier runs. Drops
+ * from `owners` the hosted participants whose keys were merely in a folder. */
 enum fc_exit fc_move_apply(struct fc_move *move, struct fc_join_request *join, struct fc_ask *ask,
-                           struct fc_operator *details, const struct fc_owners *owners);
+                           struct fc_operator *details, struct fc_owners *owners);
 
 /* -- movers.c ---------------------------------------------------------------------------------- */
 

@@ -40,13 +40,14 @@ enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_o
 
 /* Adds an owner, and takes ownership of `path`. All paths are collected before any key is opened,
  * so that growing the list leaves no secret in freed memory. */
-static enum fc_exit add_path(struct fc_cli *cli, char *path, struct fc_owners *owners)
+static enum fc_exit add_path(struct fc_cli *cli, char *path, bool is_named,
+                             struct fc_owners *owners)
 {
     if (!path || !fc_list_room(owners->list, owners->count, owners->cap)) {
         free(path);
         return fc_cli_fail(cli, FC_E_NOMEM, "--recovery");
     }
-    owners->list[owners->count++] = (struct fc_owner){.path = path};
+    owners->list[owners->count++] = (struct fc_owner){.path = path, .is_named = is_named};
     return FC_EXIT_OK;
 }
 
@@ -82,7 +83,7 @@ static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc
                  (path && fc_keyfile_read(path, &key) == FC_OK && key.kind != FC_KEY_RECOVERY))
             free(path);
         else
-            status = add_path(cli, path, owners);
+            status = add_path(cli, path, false, owners);
     }
     fc_directory_finish(&files);
     if (status != FC_EXIT_OK || owners->count > before)
@@ -101,7 +102,7 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
         if (stat(places[i], &info) == 0 && S_ISDIR(info.st_mode))
             status = add_folder(cli, places[i], owners);
         else
-            status = add_path(cli, strdup(places[i]), owners);
+            status = add_path(cli, strdup(places[i]), true, owners);
     }
 
     fc_passphrase_keep(cli, &passphrase);
@@ -109,6 +110,12 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
         status =
             fc_governance_key(cli, "recovery", owners->list[i].path, &owners->list[i].recovery);
     fc_passphrase_forget(cli);
+
+    /* A key that is named may be in a folder too, and only one of the two is kept. */
+    for (size_t i = 0; i < owners->count; i++)
+        for (size_t j = 0; j < owners->count && owners->list[i].is_named; j++)
+            owners->list[j].is_named |= fc_key_eq(&owners->list[i].recovery.public_key,
+                                                  &owners->list[j].recovery.public_key);
     return status;
 }
 

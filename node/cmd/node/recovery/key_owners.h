@@ -13,6 +13,7 @@ enum { FC_OWNERS_OPTIONS = 64 }; /* how often --recovery may be given; a folder 
 struct fc_owner {
     struct fc_keyfile recovery; /* opened, so it includes the secret key */
     char *path;                 /* of the recovery key; owned */
+    bool is_named;              /* the key was given by itself, not found in a folder */
     struct fc_hash id;          /* the participant; set by fc_owners_identify */
     /* The NAME in keys/feed-NAME.key; set by fc_owners_choose_key_names. */
     char name[FC_HOME_NAME_BYTES_MAX + 1];
