@@ -9,6 +9,7 @@
 #include "node/control/rpc/future_heads.h"
 #include "node/control/rpc/signing.h"
 #include "node/control/rpc/write_request.h"
+#include "node/state/erasure/local_takedowns.h"
 #include "node/state/home/author.h"
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/home/submissions.h"
@@ -464,7 +465,8 @@ enum fc_err fc_service_takedown_local(struct fc_call *call)
     bool on = fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
-        err = fc_replica_takedown_local(call->replica, &participant, &key_hash, reason, on);
+        err = fc_local_takedowns_set(call->service->home, call->replica,
+                                     &(struct fc_entry_id){participant, key_hash}, reason, on);
     if (err == FC_OK) {
         call->service->changed = true;
         fc_pack_array(&call->body, 0);

@@ -15,6 +15,7 @@
 #include "node/control/cli/passphrase.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
+#include "node/state/erasure/local_takedowns.h"
 #include "node/state/home/cursor_tag.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/restored.h"
@@ -67,7 +68,7 @@ static enum fc_err read_contexts(struct fc_daemon *d)
 }
 
 /* An earlier release may have judged feeds otherwise, or stored contents that are blocked and data
- * that nobody signed. */
+ * that nobody signed. A store that has replaced another lacks the local takedowns. */
 static enum fc_err settle_feeds(struct fc_daemon *d)
 {
     struct fc_replica *replica = d->replica;
@@ -79,6 +80,8 @@ static enum fc_err settle_feeds(struct fc_daemon *d)
         if (err == FC_OK)
             err = fc_unsigned_data_drop(replica, &dropped);
         if (err == FC_OK)
+            err = fc_local_takedowns_restore(&d->cli->home, replica);
+        if (err == FC_OK)
             err = fc_replica_settle(replica);
         if (err == FC_OK)
             err = fc_replica_commit(replica);
@@ -87,7 +90,7 @@ static enum fc_err settle_feeds(struct fc_daemon *d)
     if (err == FC_OK && dropped > 0)
         fc_log_say(&d->log, FC_LOG_WARNING,
                    "removed data that no signature commits to from %u stored records", dropped);
-    return err;
+    return err == FC_OK ? fc_local_takedowns_save(&d->cli->home, replica) : err;
 }
 
 static enum fc_err open_replica(struct fc_daemon *d)

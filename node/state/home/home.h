@@ -7,6 +7,7 @@
  *     keys/            node.key, feed-NAME.key, recovery-NAME.key, governor-NAME.key, and beside
  *                      each feed key its signing counter
  *     marks/           which keys were exported, and what a recovery has left to do
+ *     takedowns/       a copy of the local takedowns (node/state/erasure/local_takedowns.h)
  *     tokens/          NAME.token: who may write over HTTP
  *     applications/    requests for admission that came over HTTP
  *     application.fcr  what its operator applied with

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/state/home/counter.h"
+#include "node/state/home/keyfile.h"
 #include "node/state/home/state_file.h"
 #include "store/util/list.h"
 
@@ -123,18 +124,48 @@ enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace *
     return err;
 }
 
+static enum fc_err save_traces(const struct fc_home *home, const struct traces *traces)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    for (size_t i = 0; i < traces->count; i++)
+        fc_json_key(json, traces->list[i].name, &traces->list[i].key);
+    fc_json_end(json);
+    return fc_state_file_save(fc_home_path(home, file_name), json, 0600);
+}
+
 enum fc_err fc_key_traces_update(const struct fc_home *home)
 {
     struct traces traces = {0};
     enum fc_err err = collect_traces(home, &traces);
-    if (err == FC_OK && traces.file_is_stale) {
-        struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
-        for (size_t i = 0; i < traces.count; i++)
-            fc_json_key(json, traces.list[i].name, &traces.list[i].key);
-        fc_json_end(json);
-        err = fc_state_file_save(fc_home_path(home, file_name), json, 0600);
-    }
+    if (err == FC_OK && traces.file_is_stale)
+        err = save_traces(home, &traces);
+    free(traces.list);
+    return err;
+}
+
+enum fc_err fc_key_traces_add(const struct fc_home *home, const char *name)
+{
+    struct traces traces = {0};
+    struct fc_keyfile file;
+    struct fc_key_trace trace;
+    enum fc_err err = fc_home_key_read(home, "feed", name, &file);
+    if (err != FC_OK)
+        return err;
+    trace.key = file.public_key;
+    fc_keyfile_wipe(&file);
+    (void)snprintf(trace.name, sizeof trace.name, "%s", name);
+
+    err = collect_traces(home, &traces);
+    size_t at = 0;
+    while (at < traces.count && strcmp(traces.list[at].name, name) != 0)
+        at++;
+    if (at < traces.count)
+        traces.list[at] = trace;
+    else if (err == FC_OK)
+        err = append_trace(&traces, &trace);
+    if (err == FC_OK)
+        err = save_traces(home, &traces);
     free(traces.list);
     return err;
 }

@@ -4,6 +4,7 @@
 #include "store/core/ledger/rules.h"
 #include "store/core/record/part.h"
 #include "store/core/replica/lifted_block.h"
+#include "store/core/replica/local_takedowns.h"
 #include "store/core/replica/priv.h"
 
 struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
@@ -14,6 +15,36 @@ struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
     memcpy(key.b + 1, participant->b, 32);
     memcpy(key.b + 33, key_hash->b, 32);
     return key;
+}
+
+bool fc_replica_has_local_takedown(struct fc_replica *replica, const struct fc_entry_id *entry)
+{
+    const struct fc_local_key key = fc_takedown_key(&entry->participant, &entry->key_hash);
+    struct fc_span reason;
+    return fc_kv_get(replica->txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), &reason) == FC_OK;
+}
+
+enum fc_err fc_replica_local_takedowns_each(struct fc_replica *replica,
+                                            enum fc_err (*visit)(const void *ctx,
+                                                                 const struct fc_entry_id *entry,
+                                                                 struct fc_span reason),
+                                            const void *ctx)
+{
+    struct fc_replica_read read;
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
+    struct fc_kv_scan scan = fc_kv_scan(read.txn, FC_TABLE_LOCAL, fc_span_str("T"));
+    while (err == FC_OK && fc_kv_scan_next(&scan)) {
+        struct fc_entry_id entry;
+        if (scan.key.len != 1 + sizeof entry)
+            continue;
+        memcpy(&entry, scan.key.data + 1, sizeof entry);
+        err = visit(ctx, &entry, scan.value);
+    }
+    const enum fc_err scan_err = fc_kv_scan_end(&scan);
+    fc_replica_read_end(&read);
+    return err == FC_OK ? scan_err : err;
 }
 
 /* The governors' block or takedown that covers the entry, or NULL. */

@@ -19,6 +19,16 @@ next() { fc hub backup --keep "$1" series 2>out || fail "$(cat out)"; }
 newest() { jq -r .directory hub/last-backup.json; }
 count() { find series -mindepth 1 -maxdepth 1 | wc -l; }
 interrupt() { node_key "$2" | tr -d '\n' >"$1/incomplete"; } # DIRECTORY NODE
+damage() { # HOME
+    python3 - "$1/store/data.mdb" <<'END'
+import sys
+with open(sys.argv[1], "r+b") as file:
+    data = file.read()
+    assert b"https://offers.example/first" in data
+    file.seek(0)
+    file.write(data.replace(b"https://offers.example/first", b"https://offers.example/worst"))
+END
+}
 
 expect 2 fc hub backup --keep 0 series 2>/dev/null
 next 2
@@ -46,7 +56,21 @@ cp future "$second/node.json"
 echo note >"$second/README"
 next 2
 [[ -e $third && $(ls "$second") = README ]] || fail "pruned wrongly: $(ls series "$second")"
+
+# A rehearsal opens the backup. In a series, that is the one with the highest serial.
+rehearse() { fc hub repair "$1" --dry-run >out 2>&1; }
 rm -r series/* elsewhere
+next 2
+next 2
+mv "$(newest)" series/fedcat-2019-01-01T000000Z
+rehearse series || fail "$(cat out)"
+grep -q 'series/fedcat-2019-01-01T000000Z is sound' out || fail "$(cat out)"
+cp -a series/fedcat-2019-01-01T000000Z damaged
+damage damaged
+! rehearse damaged || fail "a damaged backup passes: $(cat out)"
+grep -q 'this backup is damaged' out || fail "$(cat out)"
+rm -r series/*
+expect 4 rehearse series
 
 # A backup that is killed is refused by restore, and blocks no other, whether it has the same name or not.
 kill -STOP "${PID[hub]}"
@@ -83,14 +107,9 @@ FEDCAT_HOME=new PATH=$PWD/bin:$PATH bash -e reissue | jq -se 'length == 4 and al
 rights new | diff before - || fail "the new tokens have other rights"
 
 # A damaged database makes no backup, and costs none.
-python3 - hub/store/data.mdb <<'END'
-import sys
-with open(sys.argv[1], "r+b") as file:
-    data = file.read()
-    assert b"https://offers.example/first" in data
-    file.seek(0)
-    file.write(data.replace(b"https://offers.example/first", b"https://offers.example/worst"))
-END
+damage hub
+! fc hub backup unkept 2>out || fail "a backup without --keep is not verified"
+[ ! -e unkept/store ] || fail "the damaged copy stays"
 ! fc hub backup --keep 1 series 2>out || fail "a damaged backup counts"
 grep -q 'the older ones are kept' out || fail "$(cat out)"
 [[ $(count) = 1 && -e $good/store/data.mdb && $(newest) = "$good" ]] || fail "the last good backup is gone"

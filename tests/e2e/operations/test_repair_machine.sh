@@ -19,6 +19,9 @@ works hub first
 fc hub backup monday >out 2>&1
 save_keys hub
 works hub second
+publish old defamatory
+reaches old hub
+fc hub takedown "Operator of old" https://offers.example/defamatory --local --reason test >out 2>&1
 keys=$(feed_keys hub)
 
 stop hub
@@ -50,6 +53,7 @@ for source in monday "$(page old)"; do
     start hub
     has hub third
     works hub "from-${source:0:4}"
+    lacks hub defamatory || fail "repair $source has lifted a local takedown"
 done
 [ "$(feed_keys hub)" = "$keys" ] || fail "a key was replaced"
 
@@ -60,6 +64,17 @@ eventually 60 cannot_sign hub missing
 repairs 3 hub --yes
 repairs 0 hub --yes --recovery safe
 works hub fourth
+[ "$(cksum <hub/keys/feed-operator.key)" = "$operator_key" ] || fail "a working key was replaced"
+
+# The same, when it goes just after a recovery, before it has signed anything.
+stop hub
+fc hub recover Tenant --recovery safe/recovery-tenant.example.key >out 2>&1 || fail "$(cat out)"
+rm hub/keys/feed-tenant.example.key*
+start hub
+repairs 3 hub --yes
+said "Tenant: the feed key is gone"
+repairs 0 hub --yes --recovery safe
+works hub fourth-again
 [ "$(cksum <hub/keys/feed-operator.key)" = "$operator_key" ] || fail "a working key was replaced"
 
 kill_hard hub

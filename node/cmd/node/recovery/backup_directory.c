@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -10,6 +11,7 @@
 #include "node/state/home/state_file.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"
+#include "store/maintenance/repair_steps.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/file.h"
@@ -183,4 +185,29 @@ enum fc_err fc_backup_open_store(const char *path, struct fc_replica **replica)
     if (err != FC_OK)
         return err;
     return fc_replica_open(&config, replica);
+}
+
+struct verification {
+    bool checks_index;
+    struct fc_error *first;
+};
+
+static void note_damage(void *ctx, const struct fc_damage *damage)
+{
+    const struct verification *verification = ctx;
+    if (!verification->first->text[0] &&
+        (verification->checks_index || strcmp(damage->text, FC_DAMAGE_INDEX) != 0))
+        fc_error_set(verification->first, FC_E_CORRUPT, "%s", damage->text);
+}
+
+enum fc_err fc_backup_verify(struct fc_replica *replica, bool checks_index, struct fc_error *error)
+{
+    struct verification verification = {checks_index, error};
+    fc_error_clear(error);
+    enum fc_err err = fc_kv_check(fc_replica_kv(replica));
+    if (err == FC_OK)
+        err = fc_replica_verify(replica, false, note_damage, NULL, &verification);
+    if (error->text[0])
+        return err == FC_OK ? FC_E_CORRUPT : err;
+    return err == FC_OK ? FC_OK : fc_error_set(error, err, "%s", fc_err_text(err));
 }

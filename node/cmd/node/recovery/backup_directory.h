@@ -49,4 +49,9 @@ FC_MUST_USE enum fc_err fc_backup_copy_settings(const char *from, const char *to
 /* Opens a copy of a store, which the caller closes. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_backup_open_store(const char *path, struct fc_replica **replica);
 
+/* Checks every page, record and entry of an open copy, and with `checks_index` its search index.
+ * Returns FC_E_CORRUPT or another error of the store, with the first problem in `error`. */
+FC_MUST_USE enum fc_err fc_backup_verify(struct fc_replica *replica, bool checks_index,
+                                         struct fc_error *error);
+
 #endif

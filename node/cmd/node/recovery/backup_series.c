@@ -195,3 +195,53 @@ enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_s
     fc_directory_finish(&list);
     return status;
 }
+
+static bool has_store(const char *path)
+{
+    char *file = fc_path_join(path, "store/data.mdb");
+    const bool exists = file && access(file, F_OK) == 0;
+    free(file);
+    return exists;
+}
+
+/* Any node's backups count, because a new machine has no key yet. */
+static const char *latest_backup(const struct fc_directory *list)
+{
+    struct dated_backup latest = {0};
+    for (size_t i = 0; i < list->count; i++) {
+        struct dated_backup backup = {.path = list->entries[i].path};
+        if (fc_backup_is_incomplete(backup.path) || !has_store(backup.path))
+            continue;
+        (void)fc_backup_state(backup.path, &(struct fc_key){0}, &backup.age);
+        if (!latest.path || newest_first(&backup, &latest) <= 0)
+            latest = backup;
+    }
+    return latest.path;
+}
+
+enum fc_exit fc_backup_series_find(struct fc_cli *cli, const char *path, char **found)
+{
+    struct fc_directory list = {0};
+    *found = NULL;
+    if (fc_backup_is_incomplete(path)) {
+        fc_cli_warn(cli, "%s: this backup was not finished; use an earlier one", path);
+        return FC_EXIT_FAILED;
+    }
+    const bool is_backup = has_store(path);
+    const enum fc_err err = is_backup ? FC_OK : fc_directory_list_if_any(path, name_pattern, &list);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", path);
+
+    const char *chosen = is_backup ? path : latest_backup(&list);
+    enum fc_exit status = FC_EXIT_OK;
+    if (chosen) {
+        *found = strdup(chosen);
+        status = *found ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "%s", path);
+    } else {
+        fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
+                    path);
+        status = FC_EXIT_MISSING;
+    }
+    fc_directory_finish(&list);
+    return status;
+}

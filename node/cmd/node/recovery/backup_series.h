@@ -24,4 +24,8 @@ enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup
 enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_series *series,
                                     const char *newest);
 
+/* Finds the backup that `path` means: itself, or the latest complete one if it is the folder of a
+ * series. The caller frees `*found`. Prints its errors. */
+enum fc_exit fc_backup_series_find(struct fc_cli *cli, const char *path, char **found);
+
 #endif

@@ -26,32 +26,22 @@ struct backup {
     struct fc_cli *cli;
     struct fc_client *client;
     struct fc_key node_key;
-    bool is_verified; /* because older ones are deleted for it */
-    uint64_t serial;  /* in its series, or 0 */
+    uint64_t serial; /* in its series, or 0 */
 };
-
-static void note_damage(void *ctx, const struct fc_damage *damage)
-{
-    struct fc_error *first = ctx;
-    if (!first->text[0])
-        fc_error_set(first, FC_E_CORRUPT, "%s", damage->text);
-}
 
 static enum fc_exit verify_copy(struct fc_cli *cli, struct fc_replica *replica)
 {
     struct fc_error damage = {0};
-    enum fc_err err = fc_kv_check(fc_replica_kv(replica));
+    const enum fc_err err = fc_backup_verify(replica, true, &damage);
     if (err == FC_OK)
-        err = fc_replica_verify(replica, false, note_damage, NULL, &damage);
-    if (err == FC_OK && !damage.text[0])
         return FC_EXIT_OK;
-    if (err == FC_OK || err == FC_E_CORRUPT)
+    if (err == FC_E_CORRUPT)
         fc_damage_mark_put(&cli->home, true);
     fc_cli_warn(cli,
                 "no backup was made, and the older ones are kept: the copy is damaged (%s); check "
                 "the database with fedcat verify",
-                damage.text[0] ? damage.text : fc_err_text(err));
-    return fc_cli_exit(err == FC_OK ? FC_E_CORRUPT : err);
+                damage.text);
+    return fc_cli_exit(err);
 }
 
 /* The copy has all text that was removed since the node's last erasure pass. Scrubbing the copy,
@@ -66,7 +56,7 @@ static enum fc_exit scrub_copy(const struct backup *backup, const char *store)
     if (err != FC_OK)
         fc_cli_warn(backup->cli, "no backup was made: cannot erase deleted text from %s: %s", store,
                     fc_scrub_error_text(err));
-    else if (backup->is_verified)
+    else
         status = verify_copy(backup->cli, replica);
     fc_replica_close(replica);
     return status;
@@ -174,7 +164,7 @@ static enum fc_exit make_backup(const struct backup *backup, const char *path)
 static enum fc_exit back_up(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
-    struct backup backup = {.cli = cli, .client = client, .is_verified = input->keep != not_a_series};
+    struct backup backup = {.cli = cli, .client = client};
     struct fc_keyfile key;
     if (fc_home_key_read(&cli->home, "node", "", &key) == FC_OK)
         backup.node_key = key.public_key;
@@ -184,6 +174,12 @@ static enum fc_exit back_up(struct fc_cli *cli, struct fc_client *client, void *
     const enum fc_err err = fc_client_status(client, &node);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");
+    if (node.health.membership == FC_MEMBERSHIP_REVOKED) {
+        fc_cli_warn(cli,
+                    "no backup was made, and the older ones are kept: the governors have revoked "
+                    "this node's operator, so they may be the last copies of its entries");
+        return FC_EXIT_REFUSED;
+    }
     const struct fc_backup_series series = {input->path, backup.node_key, input->keep};
     char *path = NULL;
     enum fc_exit status =
@@ -211,7 +207,7 @@ static void check(struct argp_state *state)
 
 static const struct fc_option backup_options[] = {
     {"keep", 0, "N",
-     "Make a dated backup inside DIR, verify it, and then delete all but the newest N there",
+     "Make a dated backup inside DIR, and then delete all but the newest N there",
      FC_NUMBER(keep, KEEP_MAX)},
     FC_ARGUMENT(path, "missing argument: the backup directory to create"),
     {0}};
@@ -220,7 +216,7 @@ const struct fc_command fc_command_backup = {
     .name = "backup",
     .args = "DIR",
     .summary = "Copy the database and the configuration to a new directory",
-    .help = "Works while the node is running. The backup does not contain keys, signing counters "
+    .help = "Works while the node is running, and verifies the copy. The backup does not contain keys, signing counters "
             "or tokens. Save the keys with fedcat key export. Never copy a signing counter, "
             "because an outdated copy lets its key sign the same version twice.",
     .example = "fedcat backup /srv/backup/fedcat-monday",

@@ -12,6 +12,7 @@
 
 #include "node/cmd/node/setup/new_node.h"
 #include "node/state/home/counter.h"
+#include "node/state/home/key_traces.h"
 #include "store/util/os/file.h"
 
 /* A name of at least LONG_NAME_BYTES is cut to that length, and gets part of its hash. */
@@ -156,6 +157,8 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
         err = fc_counter_rename_key(new_path, path);
     if (err == FC_OK && is_long(name))
         remove_name_file(&cli->home, temporary_name);
+    if (err == FC_OK)
+        err = fc_key_traces_add(&cli->home, name);
 
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)

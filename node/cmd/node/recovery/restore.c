@@ -15,8 +15,8 @@
 #include <string.h>
 
 #include "node/cmd/node/recovery/address_config.h"
-#include "node/cmd/node/recovery/backup_directory.h"
 #include "node/cmd/node/recovery/backup_install.h"
+#include "node/cmd/node/recovery/backup_series.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/node/setup/operator_details.h"
 #include "node/control/cli/cli.h"
@@ -58,20 +58,8 @@ static enum fc_exit install_backup(struct fc_cli *cli, const struct fc_restore *
 {
     struct fc_hash id;
     bool guided = input->recovery_count > 0;
-    if (fc_backup_is_incomplete(input->path)) {
-        fc_cli_warn(cli, "%s: this backup was not finished; use an earlier one", input->path);
-        return FC_EXIT_FAILED;
-    }
-
     enum fc_err err = fc_restoring_hash_backup(input->path, &id);
     enum fc_exit status = FC_EXIT_OK;
-    if (err == FC_E_MISSING) {
-        fc_cli_warn(cli,
-                    "%s: no backup found; expected a directory written by fedcat backup, or with "
-                    "--keep one of the dated ones inside it",
-                    input->path);
-        return FC_EXIT_MISSING;
-    }
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", input->path);
 
@@ -266,7 +254,16 @@ enum fc_exit fc_restore_run(struct fc_cli *cli, const struct fc_restore *input)
     struct fc_owners owners = {0};
     struct fc_recovery_members members = {.token_file = input->token_file,
                                           .charter = input->charter};
-    const enum fc_exit status = restore(cli, input, &owners, &members);
+    struct fc_restore resolved = *input;
+    char *backup = NULL;
+    enum fc_exit status =
+        input->path ? fc_backup_series_find(cli, input->path, &backup) : FC_EXIT_OK;
+    if (backup && strcmp(backup, input->path) != 0)
+        fc_cli_note(cli, "the latest backup there is %s", backup);
+    resolved.path = backup;
+    if (status == FC_EXIT_OK)
+        status = restore(cli, &resolved, &owners, &members);
+    free(backup);
     fc_members_close(&members);
     fc_owners_finish(&owners);
     return status;

@@ -11,7 +11,8 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"dry-run", 0, NULL, "Only say what is wrong and what would be done", FC_FLAG(is_dry_run)},
+    {"dry-run", 0, NULL, "Only say what is wrong and what would be done, and verify BACKUP",
+     FC_FLAG(is_dry_run)},
     {"yes", 'y', NULL, "Go ahead without asking. This never confirms a key or the time",
      FC_FLAG(says_yes)},
     {"keep-key", 0, NULL,
@@ -34,7 +35,9 @@ static void check(struct argp_state *state)
 
 static enum fc_exit repair_files(struct fc_repair *repair)
 {
-    enum fc_exit status = fc_repair_bootstrap_file(repair);
+    enum fc_exit status = fc_repair_check_backup(repair);
+    if (status == FC_EXIT_OK)
+        status = fc_repair_bootstrap_file(repair);
     if (status == FC_EXIT_OK)
         status = fc_repair_missing_store(repair);
     if (status == FC_EXIT_OK && !repair->has_replaced_machine)

@@ -4,12 +4,14 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "node/cmd/node/recovery/backup_directory.h"
 #include "node/cmd/node/recovery/backup_install.h"
 #include "node/cmd/node/recovery/via_members.h"
 #include "node/cmd/node/setup/bind_federation.h"
 #include "node/governance/governance.h"
 #include "node/governance/identity.h"
 #include "node/state/conditions/damage_mark.h"
+#include "node/state/erasure/local_takedowns.h"
 #include "node/state/home/node_operator.h"
 #include "node/state/home/restored.h"
 #include "store/kv/lmdb/recovery.h"
@@ -100,6 +102,19 @@ static enum fc_exit create_empty_store(const struct fc_repair *repair)
     return status;
 }
 
+/* A node copies its local takedowns when it starts, which it may not have done since an upgrade. */
+static void save_local_takedowns(struct fc_cli *cli)
+{
+    struct fc_replica *replica = NULL;
+    char *path = fc_home_path(&cli->home, "store");
+    if (path && fc_home_has(&cli->home, "store/data.mdb") &&
+        fc_backup_open_store(path, &replica) == FC_OK &&
+        fc_kv_check(fc_replica_kv(replica)) == FC_OK)
+        (void)!fc_local_takedowns_save(&cli->home, replica); /* the store may be too damaged */
+    fc_replica_close(replica);
+    free(path);
+}
+
 /* Replaces the database of a node that still has its keys. */
 static enum fc_exit replace_store(struct fc_repair *repair, struct fc_finding *finding)
 {
@@ -113,12 +128,11 @@ static enum fc_exit replace_store(struct fc_repair *repair, struct fc_finding *f
                                           .caller_continues = true};
     if (options->path) {
         fc_finding_propose(finding, "install the backup, and fetch the rest from the other nodes",
-                           "changes after the backup that no other node has, such as local "
-                           "takedowns and charter pins");
+                           "changes after the backup that no other node has, such as charter pins");
     } else if (options->via_count > 0 || knows_peers(&cli->home)) {
         fc_finding_propose(finding, "fetch the whole catalogue from the other nodes",
-                           "local takedowns, charter pins, and changes that no other node has. To "
-                           "keep more, name a backup: fedcat repair BACKUP");
+                           "charter pins, and changes that no other node has. To keep more, name a "
+                           "backup: fedcat repair BACKUP");
     } else {
         fc_repair_say("to do", "name a backup (the package keeps them in /var/backups/fedcat), or "
                                "another member's page: fedcat repair BACKUP, or fedcat repair URL");
@@ -130,6 +144,7 @@ static enum fc_exit replace_store(struct fc_repair *repair, struct fc_finding *f
     }
     if (!fc_repair_agrees(repair))
         return FC_EXIT_PARTLY;
+    save_local_takedowns(cli);
     if (!options->path)
         return create_empty_store(repair);
     const enum fc_exit status = fc_restore_run(cli, &store_only);

@@ -74,6 +74,11 @@ enum fc_exit fc_repair_erasure(struct fc_repair *repair);
 /* Stores the bootstrap peers and the records of the members that the command line names. */
 enum fc_exit fc_repair_fetch_records(const struct fc_repair *repair);
 
+/* -- named_backup.c ---------------------------------------------------------------------------- */
+
+/* Fails if the command line names a backup that is not there, or in a dry run is not sound. */
+enum fc_exit fc_repair_check_backup(const struct fc_repair *repair);
+
 /* -- nodeless_home.c --------------------------------------------------------------------------- */
 
 /* For a home that publishes with `submit --to`. If it was rolled back, this drops its copy of the
