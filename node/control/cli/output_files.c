@@ -1,13 +1,12 @@
 #include "node/control/cli/output_files.h"
 
-#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "node/os/terminal.h"
 #include "node/state/home/overwrite_guard.h"
 #include "node/state/home/record_file.h"
 #include "store/util/append.h"
-#include "store/util/os/file.h"
 
 /* Whether everyone who validly signed `old` has also signed `copy`. */
 static bool has_signatures_of(const struct fc_record *copy, const struct fc_record *old)
@@ -43,8 +42,7 @@ static bool is_application_lost(const struct fc_record *old, const struct fc_led
     return true;
 }
 
-/* Whether the record `old` needs a backup before its file is replaced by `next`. A record for
- * governors to sign does unless it is in the ledger, or is in `next` with all its signatures.
+/* Whether the record `old` is neither in the ledger, nor in `next` with all its signatures.
  *
  * `old_index` is the record's position in the old file. The search in `next` starts there and wraps
  * around, because signing a file does not reorder its records. */
@@ -53,8 +51,6 @@ static bool is_lost(const struct fc_record *old, size_t old_index, const struct 
 {
     if (old->type == FC_RECORD_APPLICATION)
         return is_application_lost(old, ledger, next);
-    if (old->type != FC_RECORD_CHARTER && !fc_record_is_governed(old->type))
-        return false;
     if (ledger && fc_ledger_find(ledger, &old->hash))
         return false;
     for (size_t i = 0; i < next->count; i++) {
@@ -65,28 +61,20 @@ static bool is_lost(const struct fc_record *old, size_t old_index, const struct 
     return true;
 }
 
-static enum fc_err save_copy(const struct fc_cli *cli, const char *path, struct fc_span bytes)
+static bool awaits_governors(const struct fc_record *record)
 {
-    char *copy = NULL;
-    struct fc_hash hash = fc_sha256(bytes);
-    if (asprintf(&copy, "%s.%.8s.bak", path, fc_hex_of(&hash)) < 0)
-        return FC_E_NOMEM;
-    enum fc_err err = fc_file_write(copy, bytes, 0644, false);
-    if (err == FC_OK)
-        fc_cli_warn(cli, "%s had an earlier draft, which may not be submitted yet: kept as %s",
-                    path, copy);
-    free(copy);
-    return err;
+    return record->type == FC_RECORD_APPLICATION || record->type == FC_RECORD_CHARTER ||
+           fc_record_is_governed(record->type);
 }
 
-/* Backs up the file at `path` if replacing its contents by `next` would lose a draft. */
-enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
-                           const char *path, struct fc_span next)
+/* Says what replacing the file at `path` by `next` would lose, if it is a file of records. */
+static enum fc_err judge_records(const struct fc_ledger *ledger, const char *path,
+                                 struct fc_span next, enum fc_old_contents *out)
 {
     struct fc_record_file old, replacement = {0};
     enum fc_err err =
         fc_overwrite_guard_is_regular_file(path) ? fc_record_file_read(path, &old) : FC_E_MISSING;
-    /* Anything but a readable file of records has nothing to keep. */
+    *out = FC_OLD_UNKNOWN;
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_OK;
 
@@ -95,37 +83,70 @@ enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *led
     if (fc_buf_check(&replacement.bytes) != FC_OK || fc_record_file_split(&replacement) != FC_OK)
         replacement.count = 0;
 
-    bool lost = false;
-    for (size_t i = 0; i < old.count && !lost; i++)
-        lost = is_lost(&old.records[i], i, ledger, &replacement);
-    if (lost)
-        err = save_copy(cli, path, fc_buf_span(&old.bytes));
+    if (old.count > 0)
+        *out = FC_OLD_REDUNDANT;
+    for (size_t i = 0; i < old.count && *out != FC_OLD_NEEDED; i++)
+        if (is_lost(&old.records[i], i, ledger, &replacement))
+            *out = awaits_governors(&old.records[i]) ? FC_OLD_NEEDED : FC_OLD_UNKNOWN;
     fc_record_file_finish(&old);
     fc_record_file_finish(&replacement);
+    return FC_OK;
+}
+
+static void tell_kept(const struct fc_output_rule *rule, const char *path, const char *copy)
+{
+    const char *reason = rule->old == FC_OLD_NEEDED
+                             ? "had an earlier draft, which may not be submitted yet"
+                             : "was edited, or was not written by this command";
+    fc_cli_warn(rule->ctx, "%s %s: kept as %s", path, reason, copy);
+}
+
+static struct fc_output_rule rule_for(const struct fc_cli *cli, unsigned mode)
+{
+    /* `sign` may write the signed delta over the prepared one, so the two count as one command. */
+    const char *name = cli->command->name;
+    return (struct fc_output_rule){.command = strcmp(name, "sign") == 0 ? "prepare" : name,
+                                   .mode = mode,
+                                   .ctx = cli,
+                                   .kept = tell_kept};
+}
+
+enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                           const char *path, struct fc_span next)
+{
+    struct fc_output_rule rule = rule_for(cli, 0);
+    const enum fc_err err = judge_records(ledger, path, next, &rule.old);
+    return err == FC_OK ? fc_output_file_keep(path, rule) : err;
+}
+
+static enum fc_err open_file(const struct fc_ledger *ledger, const char *path, struct fc_span next,
+                             struct fc_output_rule rule, struct fc_output_file *file)
+{
+    enum fc_err err = judge_records(ledger, path, next, &rule.old);
+    if (err == FC_OK)
+        err = fc_output_file_open(path, rule, file);
+    if (err == FC_OK)
+        file->draft.stream = fc_terminal_filter(file->draft.stream);
     return err;
 }
 
-enum fc_err fc_output_open(const char *path, struct fc_file_draft *draft)
+enum fc_err fc_output_open(const struct fc_cli *cli, const char *path, unsigned mode,
+                           struct fc_output_file *file)
 {
-    enum fc_err err = fc_file_draft_open(path, draft);
-    if (err == FC_OK)
-        draft->stream = fc_terminal_filter(draft->stream);
-    return err;
+    return open_file(NULL, path, fc_span_str(""), rule_for(cli, mode), file);
 }
 
 enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *ledger,
                             const char *path, struct fc_span bytes, unsigned mode)
 {
-    struct fc_file_draft draft;
-    enum fc_err err = fc_output_keep(cli, ledger, path, bytes);
-    if (err == FC_OK)
-        err = fc_output_open(path, &draft);
+    struct fc_output_file file;
+    enum fc_err err = open_file(ledger, path, bytes, rule_for(cli, mode), &file);
     if (err != FC_OK)
         return err;
-    if (!isatty(draft.fd))
-        err = fc_file_write_all(draft.fd, bytes); /* unlike fwrite, this reports a full disk */
+    if (!isatty(file.draft.fd))
+        err = fc_file_write_all(file.draft.fd, bytes); /* unlike fwrite, this reports a full disk */
     else if (bytes.len > 0)
-        (void)fwrite(bytes.data, 1, bytes.len, draft.stream); /* closing reports errors */
-    enum fc_err close_err = fc_file_draft_close(&draft, mode, err == FC_OK);
+        (void)fwrite(bytes.data, 1, bytes.len, file.draft.stream); /* closing reports errors */
+    enum fc_err close_err = fc_output_file_close(&file, err == FC_OK);
     return err == FC_OK ? close_err : err;
 }

@@ -16,7 +16,6 @@
 #include "node/control/rpc/groups/own_offer.h"
 #include "store/core/record/restricted.h"
 #include "store/core/rules/section.h"
-#include "store/util/os/file.h"
 
 struct input {
     const char *participant, *out, *directory, *base, *format, *as;
@@ -159,7 +158,7 @@ static enum fc_err write_file(const struct export *export, const struct fc_messa
                  is_json ? json : "jwt") < 0) {
         return FC_E_NOMEM;
     }
-    enum fc_err err = fc_file_write(path, content, 0644, false);
+    enum fc_err err = fc_output_write(export->cli, NULL, path, content, 0644);
     free(path);
     return err;
 }
@@ -327,17 +326,15 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
     struct export export = {.cli = cli, .input = &input};
-    struct fc_file_draft draft;
+    struct fc_output_file file;
     static char room[256 * 1024]; /* else the kernel is called for every page */
     enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &export.client);
     if (status != FC_EXIT_OK)
         return status;
     const char *path = input.out ? input.out : "-";
-    enum fc_err err = fc_output_keep(cli, NULL, path, fc_span_str(""));
-    if (err == FC_OK)
-        err = fc_output_open(path, &draft);
+    enum fc_err err = fc_output_open(cli, path, input.restricted ? 0600 : 0644, &file);
     if (err == FC_OK) {
-        export.out = draft.stream;
+        export.out = file.draft.stream;
         (void)setvbuf(export.out, room, _IOFBF, sizeof room);
         const char *as = input.as ? input.as : input.participant;
         status = input.restricted ? export_restricted(cli, export.client, as, export.out)
@@ -346,7 +343,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                  : input.dcat     ? export_dcat(&export)
                                   : export_all(&export);
         bool whole = status == FC_EXIT_OK || (input.restricted && status == FC_EXIT_PARTLY);
-        err = fc_file_draft_close(&draft, input.restricted ? 0600 : 0644, whole);
+        err = fc_output_file_close(&file, whole);
     }
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", path);

@@ -3,10 +3,10 @@
  * certified under a scheme. */
 #include "node/cmd/catalogue/export/export_sheet.h"
 #include "node/cmd/catalogue/register/internal.h"
+#include "node/control/cli/output_files.h"
 #include "node/ingest/register/holders.h"
 #include "node/ingest/register/offer_edits.h"
 #include "node/os/clock.h"
-#include "store/util/os/file.h"
 
 enum { SHOWN_BYTES = 200, SHEET_MODE = 0644 };
 
@@ -159,7 +159,7 @@ static enum fc_exit write_sheet(struct fc_cli *cli, struct fc_client *client,
     if (err == FC_OK)
         err = end_err;
     if (err == FC_OK)
-        err = fc_file_write(path, fc_buf_span(&file), SHEET_MODE, false);
+        err = fc_output_write(cli, NULL, path, fc_buf_span(&file), SHEET_MODE);
     fc_buf_finish(&file);
     if (err == FC_OK)
         return FC_EXIT_OK;

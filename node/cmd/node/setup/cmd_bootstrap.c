@@ -177,27 +177,22 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
                                  const struct fc_bootfile *boot)
 {
     struct fc_message_status status = {0};
-    struct fc_file_draft draft;
+    struct fc_output_file file;
     enum fc_err err = FC_OK;
     if (input->txt)
         err = fc_client_status(client, &status);
     if (err != FC_OK)
         return fc_client_fail(cli, client, err, "status");
 
-    /* If the file to be replaced holds signed records, back it up first. */
-    err = input->out ? fc_output_keep(cli, NULL, input->out, fc_span_str("")) : FC_OK;
-    if (err == FC_OK)
-        err = fc_file_draft_open(input->out ? input->out : "-", &draft);
+    err = fc_output_open(cli, input->out ? input->out : "-", 0644, &file);
     if (err == FC_OK) {
         enum fc_err print_err;
         if (input->txt)
             print_err = print_records(cli, input->txt, config->http.public_url, &status.node_key,
-                                      boot, draft.stream);
+                                      boot, file.draft.stream);
         else
-            print_err = fc_bootfile_print(boot, draft.stream);
-        /* The draft is a temporary file. It replaces the output file only if everything was
-         * printed. */
-        err = fc_file_draft_close(&draft, 0644, print_err == FC_OK);
+            print_err = fc_bootfile_print(boot, file.draft.stream);
+        err = fc_output_file_close(&file, print_err == FC_OK);
         if (print_err != FC_OK)
             err = print_err;
     }
