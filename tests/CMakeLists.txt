@@ -124,7 +124,7 @@ fc_add_test(sim_check_nightly COMMAND fedcat-sim check --first 101 --count 900 -
 fc_add_test(sim_check_on_disk_nightly LABELS nightly TIMEOUT 3600
             COMMAND fedcat-sim check --first 20050 --count 150 --store lmdb --quiet)
 foreach(script scenarios measures realism topologies underlay commands files once_broken studies
-        national figures large_changes joins_and_cuts)
+        national figures large_changes joins_and_cuts outputs)
     fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim)
 endforeach()
 # The tests build these modules themselves; the targets give them a compile command for the linter.

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/cli/cli.h"
+#include "sim/output/rule.h"
 #include "sim/report/report.h"
 #include "sim/results/repeats.h"
 #include "sim/results/summary_csv.h"
@@ -92,8 +93,9 @@ static bool write_csv(const struct input *input)
     fc_buf_finish(&read.lines);
     fc_summary_columns_finish(&read.columns);
     if (ok) {
-        enum fc_err err =
-            csv.failed ? FC_E_NOMEM : fc_file_write(path, fc_buf_span(&csv), 0644, false);
+        enum fc_err err = fc_buf_check(&csv);
+        if (err == FC_OK)
+            err = fc_output_file_write(path, fc_sim_output_rule("report"), fc_buf_span(&csv));
         ok = err == FC_OK || fc_fail_file(path, err);
     }
     fc_buf_finish(&csv);

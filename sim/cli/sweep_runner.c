@@ -9,6 +9,7 @@
 
 #include "sim/cli/batch.h"
 #include "sim/cli/job.h"
+#include "sim/output/rule.h"
 #include "sim/sweep/columns.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/means_table.h"
@@ -28,6 +29,7 @@ struct runner {
      * files. */
     uint32_t job_count, finished, failed, last_resumed;
     /* the outputs for summaries and for per-node results; NULL if not wanted */
+    struct fc_output_log rows_log, per_node_log;
     FILE *rows, *per_node;
     /* Whether `rows` has the base scenario already, and whether `per_node` has its header. */
     bool has_scenario, has_node_header;
@@ -256,23 +258,23 @@ static void on_progress(void *ctx, uint32_t count, double elapsed_s)
     fc_eta_show(&((struct runner *)ctx)->progress, count, elapsed_s);
 }
 
-static bool open_output(const struct runner *runner, const char *path, FILE **file)
+static bool open_output(const struct runner *runner, const char *path, struct fc_output_log *log)
 {
-    *file = NULL;
     if (!path)
         return true;
-    *file = fopen(path, runner->options->resume ? "ae" : "we");
-    if (!*file)
-        return fc_fail_file(path, FC_E_IO);
-    return true;
+    const enum fc_err err =
+        fc_output_log_open(path, fc_sim_output_rule("sweep"), runner->options->resume, log);
+    return err == FC_OK || fc_fail_file(path, err);
 }
 
 static bool open_outputs(struct runner *runner)
 {
     const struct fc_sweep_options *options = runner->options;
-    if (!open_output(runner, options->paths.rows, &runner->rows) ||
-        !open_output(runner, options->paths.per_node, &runner->per_node))
+    if (!open_output(runner, options->paths.rows, &runner->rows_log) ||
+        !open_output(runner, options->paths.per_node, &runner->per_node_log))
         return false;
+    runner->rows = runner->rows_log.stream;
+    runner->per_node = runner->per_node_log.stream;
     runner->has_node_header = runner->per_node && ftello(runner->per_node) > 0;
     if (options->csv && !runner->rows)
         runner->rows = stdout;
@@ -286,9 +288,10 @@ static bool open_outputs(struct runner *runner)
     return ok;
 }
 
-static bool close_output(const struct runner *runner, FILE *file, const char *path)
+static bool close_output(const struct runner *runner, struct fc_output_log *log, const char *path)
 {
-    if (!file || file == stdout || fclose(file) == 0)
+    const bool is_complete = !runner->write_failed && runner->finished == runner->progress.total;
+    if (fc_output_log_close(log, is_complete) == FC_OK)
         return true;
     if (runner->write_failed)
         return false; /* reported already */
@@ -365,8 +368,8 @@ static bool run_all(struct runner *runner)
         err = fc_batch_run(&batch, &ran);
     fc_eta_clear(&runner->progress);
 
-    ok = close_output(runner, runner->rows, paths->rows) && !runner->write_failed;
-    ok = close_output(runner, runner->per_node, paths->per_node) && ok;
+    ok = close_output(runner, &runner->rows_log, paths->rows) && !runner->write_failed;
+    ok = close_output(runner, &runner->per_node_log, paths->per_node) && ok;
     /* If this process filled gaps between resumed runs, the files are out of order.
      * fc_sweep_recover sorts them. */
     if (ok && runner->job_count > 0 && runner->jobs[0] < runner->last_resumed)

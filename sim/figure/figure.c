@@ -14,13 +14,13 @@
 #include "sim/figure/plot.h"
 #include "sim/figure/samples.h"
 #include "sim/figure/units.h"
+#include "sim/output/rule.h"
 #include "sim/report/join.h"
 #include "sim/report/labels.h"
 #include "sim/results/csv.h"
 #include "sim/scenario/text.h"
 #include "sim/sweep/errors.h"
 #include "store/util/list.h"
-#include "store/util/os/file.h"
 #include "store/util/text/nearest.h"
 
 /* An axis becomes logarithmic if its largest value is at least LOG_*_RATIO times its smallest. */
@@ -544,7 +544,7 @@ static bool save(const char *path, const struct fc_buf *bytes)
 {
     enum fc_err err = fc_buf_check(bytes);
     if (err == FC_OK)
-        err = fc_file_write(path, fc_buf_span(bytes), 0644, false);
+        err = fc_output_file_write(path, fc_sim_output_rule("figure"), fc_buf_span(bytes));
     return err == FC_OK || fc_fail_file(path, err);
 }
 

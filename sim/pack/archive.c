@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/output/rule.h"
 #include "sim/sweep/checksum.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
@@ -17,7 +18,7 @@
 struct fc_archive {
     const char *path;
     char folder[128];           /* the one folder in the archive, named after its file */
-    struct fc_file_draft draft; /* a temporary file, which becomes `path` at the end */
+    struct fc_output_file file; /* it gets the name `path` at the end */
     struct archive *tar;
     struct fc_buf sums; /* the text of SHA256SUMS so far */
     uint32_t files;
@@ -35,7 +36,9 @@ static bool fail_tar(struct archive *tar, const char *path)
 struct fc_archive *fc_archive_create(const char *path)
 {
     struct fc_archive *archive = calloc(1, sizeof *archive);
-    enum fc_err err = archive ? fc_file_draft_open(path, &archive->draft) : FC_E_NOMEM;
+    enum fc_err err = FC_E_NOMEM;
+    if (archive)
+        err = fc_output_file_open(path, fc_sim_output_rule("pack"), &archive->file);
     if (err != FC_OK) {
         (void)fc_fail_file(path, err);
         free(archive);
@@ -58,7 +61,7 @@ struct fc_archive *fc_archive_create(const char *path)
         archive_write_add_filter_gzip(tar) == ARCHIVE_OK &&
         archive_write_set_filter_option(tar, "gzip", "timestamp", NULL) == ARCHIVE_OK &&
         archive_write_set_bytes_in_last_block(tar, 1) == ARCHIVE_OK &&
-        archive_write_open_FILE(tar, archive->draft.stream) == ARCHIVE_OK)
+        archive_write_open_FILE(tar, archive->file.draft.stream) == ARCHIVE_OK)
         return archive;
 
     if (tar)
@@ -124,7 +127,7 @@ bool fc_archive_close(struct fc_archive *archive, bool complete)
     if (ok && archive_write_close(archive->tar) != ARCHIVE_OK)
         ok = fail_tar(archive->tar, archive->path);
     archive_write_free(archive->tar);
-    enum fc_err err = fc_file_draft_close(&archive->draft, 0644, ok);
+    enum fc_err err = fc_output_file_close(&archive->file, ok);
     if (ok && err != FC_OK)
         ok = fc_fail_file(archive->path, err);
     fc_buf_finish(&archive->sums);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/output/rule.h"
 #include "sim/report/assets.h"
 #include "sim/report/join.h"
 #include "sim/report/labels.h"
@@ -363,21 +364,25 @@ static bool put_page(FILE *file, struct fc_span data)
     return true;
 }
 
+static enum fc_err save_page(const char *path, struct fc_span data)
+{
+    struct fc_output_file file;
+    const enum fc_err err = fc_output_file_open(path, fc_sim_output_rule("report"), &file);
+    if (err != FC_OK)
+        return err;
+    const bool is_complete = put_page(file.draft.stream, data);
+    const enum fc_err closed = fc_output_file_close(&file, is_complete);
+    return is_complete ? closed : FC_E_IO;
+}
+
 enum fc_err fc_report_write(const char *const *paths, uint32_t count, const char *out,
                             struct fc_error *error)
 {
     struct fc_buf data = {0};
-    bool standard = strcmp(out, "-") == 0;
     enum fc_err err = add_data(paths, count, &data, error);
-    if (err == FC_OK) {
-        FILE *file = standard ? stdout : fopen(out, "we");
-        bool done = file && put_page(file, fc_buf_span(&data));
-        if (file && (standard ? fflush(file) : fclose(file)) != 0)
-            done = false;
-        if (!done)
-            err = fc_error_set(error, errno == ENOSPC ? FC_E_FULL : FC_E_IO, "%s: %s", out,
-                               strerror(errno));
-    }
+    if (err == FC_OK && save_page(out, fc_buf_span(&data)) != FC_OK)
+        err = fc_error_set(error, errno == ENOSPC ? FC_E_FULL : FC_E_IO, "%s: %s", out,
+                           strerror(errno));
     fc_buf_finish(&data);
     return err;
 }

@@ -6,7 +6,7 @@
 
 bool fc_results_wants_events(const struct fc_results *results)
 {
-    return results->events != NULL || results->config.recounts;
+    return results->events.stream != NULL || results->config.recounts;
 }
 
 static void note_failure(struct fc_results *results)
@@ -17,7 +17,7 @@ static void note_failure(struct fc_results *results)
 
 void fc_results_event(struct fc_results *results, const struct fc_results_event *event)
 {
-    FILE *out = results->events;
+    FILE *out = results->events.stream;
     if (results->config.recounts)
         fc_recount_add(results, event);
     if (!out)
@@ -48,9 +48,8 @@ enum fc_err fc_results_failure(int error)
 enum fc_err fc_results_events_close(struct fc_results *results)
 {
     errno = 0;
-    if (results->events && fclose(results->events) != 0)
+    if (fc_output_log_close(&results->events, results->events_error == 0) != FC_OK)
         note_failure(results);
-    results->events = NULL;
     errno = results->events_error;
     return errno == 0 ? FC_OK : fc_results_failure(errno);
 }

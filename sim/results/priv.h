@@ -12,6 +12,7 @@
 #include "sim/results/recovery.h"
 #include "sim/results/results.h"
 #include "store/util/hash_map.h"
+#include "store/util/os/output_file.h"
 
 enum {
     FC_HOPS_UNKNOWN = 0xffff, /* came by catch-up, or from one whose hops are unknown */
@@ -134,7 +135,7 @@ struct fc_results {
     uint32_t catch_up_count, catch_up_cap;
     const struct fc_eclipse_row *eclipse_rows; /* borrowed */
     uint32_t eclipse_count;
-    FILE *events;
+    struct fc_output_log events;
     int events_error; /* the first errno of writing them; 0: none */
     uint32_t words;   /* of a bitmap over nodes */
     struct fc_result_node *nodes;

@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/output/rule.h"
 #include "sim/results/priv.h"
 
 static void set_bit(uint64_t *map, uint32_t index, bool on)
@@ -54,11 +55,10 @@ enum fc_err fc_results_create(const struct fc_results_config *config, struct fc_
     results->sample_stride = 1;
     results->starting = config->startup;
     enum fc_err err = allocate(results) ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK && config->events_path) {
-        results->events = fopen(config->events_path, "we");
-        if (!results->events)
-            err = FC_E_IO;
-    }
+    if (err == FC_OK && config->events_path &&
+        fc_output_log_open(config->events_path, fc_sim_output_rule("run --events"), false,
+                           &results->events) != FC_OK)
+        err = FC_E_IO;
     if (err != FC_OK) {
         fc_results_destroy(results);
         return err;
@@ -81,8 +81,7 @@ void fc_results_destroy(struct fc_results *results)
 {
     if (!results)
         return;
-    if (results->events)
-        (void)fclose(results->events);
+    (void)!fc_output_log_close(&results->events, false);
     for (uint32_t i = 0; results->nodes && i < results->config.nodes; i++)
         free(results->nodes[i].name);
     for (uint32_t i = 0; i < results->delta_count; i++) {

@@ -2,10 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "sim/results/csv.h"
 #include "sim/results/eclipse.h"
+#include "sim/results/result_file.h"
 #include "sim/results/priv.h"
 
 /* Each file is one table: its columns, and a function that appends rows from `next` on until the
@@ -250,16 +250,6 @@ const char *fc_results_columns(const char *name)
     return NULL;
 }
 
-static FILE *open_in(const char *dir, const char *name)
-{
-    char *path;
-    if (asprintf(&path, "%s/%s", dir, name) < 0)
-        return NULL;
-    FILE *file = fopen(path, "we");
-    free(path);
-    return file;
-}
-
 static bool flush_to(FILE *file, struct fc_buf *buf)
 {
     bool done = fc_buf_check(buf) == FC_OK && fwrite(buf->data, 1, buf->len, file) == buf->len;
@@ -284,43 +274,28 @@ static bool fill_table(const struct fc_results *results, const struct table *tab
 static enum fc_err write_table(const struct fc_results *results, const struct table *table,
                                const char *dir, struct fc_buf *buf)
 {
-    FILE *file = open_in(dir, table->name);
-    if (!file)
-        return fc_results_failure(errno);
+    struct fc_output_file file;
+    enum fc_err err = fc_result_file_open(dir, table->name, &file);
+    if (err != FC_OK)
+        return err;
     errno = 0;
-    bool done = fill_table(results, table, file, buf);
-    enum fc_err err = done ? FC_OK : errno != 0 ? fc_results_failure(errno) : FC_E_NOMEM;
-    if (fclose(file) != 0 && err == FC_OK)
-        err = fc_results_failure(errno);
-    return err;
+    if (!fill_table(results, table, file.draft.stream, buf))
+        err = errno != 0 ? fc_results_failure(errno) : FC_E_NOMEM;
+    return fc_result_file_close(&file, err);
 }
 
 static enum fc_err write_whole(const char *dir, const char *name, struct fc_span bytes)
 {
-    FILE *file = open_in(dir, name);
-    if (!file)
-        return fc_results_failure(errno);
-    enum fc_err err = FC_OK;
-    if (bytes.len > 0 && fwrite(bytes.data, 1, bytes.len, file) != bytes.len)
-        err = fc_results_failure(errno);
-    if (fclose(file) != 0 && err == FC_OK)
-        err = fc_results_failure(errno);
-    return err;
+    struct fc_output_file file;
+    enum fc_err err = fc_result_file_open(dir, name, &file);
+    if (err != FC_OK)
+        return err;
+    return fc_result_file_close(&file, fc_file_write_all(file.draft.fd, bytes));
 }
 
 static enum fc_err make_dir(const char *dir)
 {
     return mkdir(dir, 0777) == 0 || errno == EEXIST ? FC_OK : fc_results_failure(errno);
-}
-
-static enum fc_err forget(const char *dir, const char *name)
-{
-    char *path;
-    if (asprintf(&path, "%s/%s", dir, name) < 0)
-        return FC_E_NOMEM;
-    enum fc_err err = unlink(path) == 0 || errno == ENOENT ? FC_OK : fc_results_failure(errno);
-    free(path);
-    return err;
 }
 
 enum fc_err fc_results_prepare(const char *dir)
@@ -330,7 +305,7 @@ enum fc_err fc_results_prepare(const char *dir)
     if (err == FC_OK)
         err = write_whole(dir, trial, fc_span_str("can this be written?\n"));
     if (err == FC_OK)
-        err = forget(dir, trial);
+        err = fc_result_file_remove(dir, trial);
     return err;
 }
 
@@ -351,11 +326,11 @@ enum fc_err fc_results_write(const struct fc_results *results, const struct fc_s
     struct fc_buf buf = {0};
     enum fc_err err = make_dir(dir);
     if (err == FC_OK) /* of an earlier run */
-        err = forget(dir, "summary.json");
+        err = fc_result_file_remove(dir, "summary.json");
     if (err == FC_OK)
         err = write_whole(dir, "scenario.yaml", scenario_yaml);
     for (size_t i = 0; err == FC_OK && i < sizeof tables / sizeof tables[0]; i++)
-        err = is_left_out(results, &tables[i], &buf) ? forget(dir, tables[i].name)
+        err = is_left_out(results, &tables[i], &buf) ? fc_result_file_remove(dir, tables[i].name)
                                                      : write_table(results, &tables[i], dir, &buf);
     fc_buf_clear(&buf);
     if (err == FC_OK) {

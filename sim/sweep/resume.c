@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/output/rule.h"
 #include "sim/results/build.h"
 #include "sim/results/summary.h"
 #include "sim/sweep/errors.h"
@@ -193,6 +194,14 @@ static bool copy_range(FILE *from, struct range range, FILE *to)
     return ok;
 }
 
+static bool has_complete_run(const struct recovery *recovery)
+{
+    for (uint32_t i = 0; i < recovery->count; i++)
+        if (recovery->records[i].complete)
+            return true;
+    return false;
+}
+
 /* Keeps only the complete runs in the file ROWS or PER_NODE. Replaces it atomically, so that a
  * second interruption loses nothing. */
 static bool rewrite_file(const struct recovery *recovery, const char *path, int which)
@@ -201,6 +210,13 @@ static bool rewrite_file(const struct recovery *recovery, const char *path, int 
     struct stat info;
     if (stat(path, &info) != 0)
         return errno == ENOENT || fc_fail_file(path, FC_E_IO);
+
+    /* Without a complete run, nothing shows that the file is this sweep's. */
+    const struct fc_output_rule rule = fc_sim_output_rule("sweep");
+    if (!has_complete_run(recovery)) {
+        const enum fc_err err = fc_output_file_remove(path, rule);
+        return err == FC_OK || fc_fail_file(path, err);
+    }
 
     FILE *from = fopen(path, "re");
     enum fc_err err = from ? fc_file_draft_open(path, &draft) : FC_E_IO;
@@ -216,6 +232,8 @@ static bool rewrite_file(const struct recovery *recovery, const char *path, int 
             err = FC_E_IO;
     }
     bool ok = err == FC_OK || fc_fail_file(path, err);
+    if (ok)
+        fc_output_file_mark(path, rule);
     if (from)
         (void)fclose(from);
     return ok;

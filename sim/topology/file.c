@@ -2,9 +2,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
+#include "sim/output/rule.h"
 #include "sim/topology/construction.h"
 #include "sim/topology/priv.h"
 #include "store/util/append.h"
@@ -163,37 +162,12 @@ static enum fc_err render(const struct fc_topology *topology, enum fc_topology_f
                             "unknown format: the file name must end in .graphml, .edges or .csv");
 }
 
-/* A file is there as a whole or not at all; a device or a link is written into as it stands. */
-static bool is_replaced(const char *path)
-{
-    struct stat about;
-    return lstat(path, &about) != 0 || S_ISREG(about.st_mode);
-}
-
 static enum fc_err put(const char *path, struct fc_span bytes, struct fc_topology_fault *fault)
 {
-    char other[4096];
-    bool is_stdout = strcmp(path, "-") == 0, replaced = !is_stdout && is_replaced(path);
-    int len = snprintf(other, sizeof other, "%s%s", path, replaced ? ".new" : "");
-    if (len < 0 || (size_t)len >= sizeof other)
-        return fc_topology_fail(fault, FC_E_IO, "%.200s: the name is too long", path);
-    FILE *file = is_stdout ? stdout : fopen(other, "wb");
-    bool fine = file && fwrite(bytes.data, 1, bytes.len, file) == bytes.len;
-    int error = errno;
-    if (file && (is_stdout ? fflush(file) : fclose(file)) != 0 && fine) {
-        error = errno;
-        fine = false;
-    }
-    if (fine && replaced && rename(other, path) != 0) {
-        error = errno;
-        fine = false;
-    }
-    if (fine)
+    if (fc_output_file_write(path, fc_sim_output_rule("topology"), bytes) == FC_OK)
         return FC_OK;
-    if (file && replaced)
-        unlink(other);
-    return fc_topology_fail(fault, error == ENOSPC ? FC_E_FULL : FC_E_IO, "%.200s: %s", path,
-                            strerror(error));
+    return fc_topology_fail(fault, errno == ENOSPC ? FC_E_FULL : FC_E_IO, "%.200s: %s", path,
+                            strerror(errno));
 }
 
 enum fc_err fc_topology_save(const struct fc_topology *topology, const char *path,

@@ -5,13 +5,12 @@
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "sim/results/csv.h"
+#include "sim/results/result_file.h"
 #include "sim/results/results.h"
 #include "sim/scenario/text.h"
 #include "sim/underlay/internal.h"
-#include "store/util/os/path.h"
 
 enum { CHUNK_BYTES = 1 << 16 };
 
@@ -226,27 +225,16 @@ static enum fc_err write_rows(const struct fc_underlay *underlay, const struct t
     return err;
 }
 
-static enum fc_err write_file(const struct fc_underlay *underlay, const struct table *table,
-                              const char *path)
-{
-    if (table->count == 0) /* an earlier run may have left one */
-        return unlink(path) == 0 || errno == ENOENT ? FC_OK : fc_results_failure(errno);
-    FILE *file = fopen(path, "we");
-    if (!file)
-        return fc_results_failure(errno);
-    enum fc_err err = write_rows(underlay, table, file);
-    if (fclose(file) != 0 && err == FC_OK)
-        err = fc_results_failure(errno);
-    return err;
-}
-
 static enum fc_err write_table(const struct fc_underlay *underlay, const struct table *table,
                                const char *dir)
 {
-    char *path = fc_path_join(dir, table->name);
-    enum fc_err err = path ? write_file(underlay, table, path) : FC_E_NOMEM;
-    free(path);
-    return err;
+    struct fc_output_file file;
+    if (table->count == 0)
+        return fc_result_file_remove(dir, table->name);
+    const enum fc_err err = fc_result_file_open(dir, table->name, &file);
+    if (err != FC_OK)
+        return err;
+    return fc_result_file_close(&file, write_rows(underlay, table, file.draft.stream));
 }
 
 enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir)

@@ -1,12 +1,12 @@
 /* What a run leaves in a directory: the results, and the scenario with all that it names, so that
  * it repeats the run from wherever the directory is. */
 #include <errno.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/results/result_file.h"
 #include "sim/run/priv.h"
 #include "sim/scenario/module_load.h"
 #include "store/util/os/path.h"
@@ -28,9 +28,11 @@ static enum fc_err write_topology(const struct fc_run *run, const char *name)
 static enum fc_err write_trace(const struct fc_run *run, const struct fc_active_fault *fault,
                                const char *name)
 {
-    char *path = fc_path_join(run->config.out_dir, name);
-    FILE *file = path ? fopen(path, "we") : NULL;
-    enum fc_err err = file ? FC_OK : path ? fc_results_failure(errno) : FC_E_NOMEM;
+    struct fc_output_file output;
+    enum fc_err err = fc_result_file_open(run->config.out_dir, name, &output);
+    if (err != FC_OK)
+        return err;
+    FILE *file = output.draft.stream;
     for (uint32_t i = 0; err == FC_OK && i < fault->row_count; i++) {
         const struct fc_churn_row *row = &fault->rows[i];
         if (fprintf(file, "%llu.%06llu %u %s\n", (unsigned long long)(row->at_us / 1000000),
@@ -38,10 +40,7 @@ static enum fc_err write_trace(const struct fc_run *run, const struct fc_active_
                     row->up ? "up" : "down") < 0)
             err = fc_results_failure(errno);
     }
-    if (file && fclose(file) != 0 && err == FC_OK)
-        err = fc_results_failure(errno);
-    free(path);
-    return err;
+    return fc_result_file_close(&output, err);
 }
 
 /* A copy of what was named, under a name of its own beside scenario.yaml. */
@@ -93,21 +92,19 @@ static bool copy_stream(FILE *in, FILE *out)
 /* The copy is renamed into place, because the file it replaces may be the loaded module itself. */
 static enum fc_err copy_file(const char *from, const char *dir, const char *name)
 {
-    char to[PATH_MAX], partial[PATH_MAX + 8];
-    snprintf(to, sizeof to, "%s/%s", dir, name);
-    snprintf(partial, sizeof partial, "%s.new", to);
-    FILE *in = fopen(from, "re"), *out = in ? fopen(partial, "we") : NULL;
-    bool copied = out && copy_stream(in, out);
-    if (out && fclose(out) != 0)
-        copied = false;
-    copied = copied && rename(partial, to) == 0;
+    struct fc_output_file out;
+    FILE *in = fopen(from, "re");
+    if (!in)
+        return fc_results_failure(errno);
+    enum fc_err err = fc_result_file_open(dir, name, &out);
+    if (err == FC_OK) {
+        err = copy_stream(in, out.draft.stream) ? FC_OK : fc_results_failure(errno);
+        err = fc_result_file_close(&out, err);
+    }
     int error = errno;
-    if (in)
-        (void)fclose(in);
-    if (!copied)
-        (void)remove(partial);
+    (void)fclose(in);
     errno = error;
-    return copied ? FC_OK : fc_results_failure(error);
+    return err;
 }
 
 /* Copies their files to the results folder, and points `kept` to the copies. FC_E_IO, FC_E_FULL. */
