@@ -318,7 +318,7 @@ static enum fc_exit report(struct work *work, enum fc_err err)
     const struct fc_harvest_counts *counts = &work->report.counts;
     fc_report_end(&work->publisher.reporter);
     if (err == FC_E_DENIED && work->report.deleted.count > 0 &&
-        counts->fresh + counts->changed + counts->unchanged == 0) {
+        counts->fresh + counts->changed + counts->unchanged + counts->failed == 0) {
         fc_import_report_refusal(cli, &work->report);
         return FC_EXIT_REFUSED;
     }

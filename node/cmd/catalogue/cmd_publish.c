@@ -244,8 +244,7 @@ static enum fc_exit publish(struct fc_cli *cli, const struct input *input, struc
         err = fc_documents_read(&documents, input->paths[i], &work->skipped);
     if (checks && err == FC_OK)
         err = fc_held_for_others(&work->publisher, refuse_if_read, work);
-    enum fc_err sent = err == FC_OK ? fc_batch_flush(work->batch) : fc_batch_wait(work->batch);
-    err = err == FC_OK ? sent : err;
+    err = fc_batch_end(work->batch, err);
     enum fc_exit status = work->lacks_audience ? FC_EXIT_REFUSED : report(work, err);
     fc_batch_destroy(work->batch);
     fc_faults_finish(&work->faults);

@@ -35,6 +35,11 @@ void fc_faults_finish(struct fc_faults *faults)
     *faults = (struct fc_faults){0};
 }
 
+bool fc_fault_text_is_not_stored(const char *text)
+{
+    return strncmp(text, FC_FAULT_NOT_STORED, strlen(FC_FAULT_NOT_STORED)) == 0;
+}
+
 bool fc_fault_is(const struct fc_fault *fault, const char *shared)
 {
     return shared && strcmp(fault->text, shared) == 0;
@@ -54,7 +59,8 @@ void fc_faults_print_shared(const struct fc_faults *faults, const char *shared)
 void fc_faults_print(const struct fc_faults *faults, const char *shared)
 {
     for (size_t i = 0; i < faults->count; i++) {
-        if (!fc_fault_is(&faults->list[i], shared)) {
+        if (!fc_fault_is(&faults->list[i], shared) &&
+            !fc_fault_text_is_not_stored(faults->list[i].text)) {
             fprintf(stderr, "%s: %s\n", faults->list[i].place, faults->list[i].text);
         }
     }

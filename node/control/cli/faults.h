@@ -4,6 +4,11 @@
 
 #include "node/control/cli/cli.h"
 
+/* Begins the text of a document that an error kept from being stored. Such faults are not printed,
+ * because the command ends with that error. */
+#define FC_FAULT_NOT_STORED "not stored: "
+bool fc_fault_text_is_not_stored(const char *text);
+
 struct fc_fault {
     char *place, *text;
 };

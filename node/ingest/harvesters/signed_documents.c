@@ -71,34 +71,24 @@ static enum fc_err check_feed_entry(void *ctx, const struct fc_message_entry *en
     return fc_harvest_keys_add(run->harvest->absent, key_hash);
 }
 
-/* Called for a document that the batch could not publish. It was already counted as new or changed,
- * so that is undone. */
+/* Called for a document that the batch could not publish. */
 static void on_rejected(void *ctx, const char *key, const char *text)
 {
     struct publish_run *run = ctx;
-    const struct fc_publisher *publisher = run->harvest->publisher;
-    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    struct fc_buf existing = {0};
-    run->harvest->fault(run->harvest->ctx, key, text); /* before the client reuses `text` */
+    run->harvest->fault(run->harvest->ctx, key, text);
     run->counts->failed++;
-    enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
-    bool is_in_feed = err != FC_E_MISSING && err != FC_E_WITHHELD;
-    if (is_in_feed)
-        run->counts->changed--;
-    else
-        run->counts->fresh--;
-    fc_buf_finish(&existing);
 }
 
 /* A document that was made from a row has been checked already. */
-static enum fc_err add_to_batch(struct fc_batch *batch, const char *key, struct fc_span bytes)
+static enum fc_err add_to_batch(struct fc_batch *batch, const char *key, struct fc_span bytes,
+                                enum fc_batch_effect effect)
 {
     struct fc_document document;
     if (!fc_sheet_listed_document(bytes) || fc_document_identify(bytes, &document, NULL) != FC_OK)
-        return fc_batch_add(batch, key, bytes);
-    const enum fc_err err = fc_batch_add_read(
+        return fc_batch_add_counted(batch, key, bytes, NULL, effect);
+    const enum fc_err err = fc_batch_add_counted(
         batch, key, bytes,
-        &(struct fc_document){.key = document.key, .media_type = document.media_type});
+        &(struct fc_document){.key = document.key, .media_type = document.media_type}, effect);
     fc_document_finish(&document);
     return err;
 }
@@ -145,16 +135,15 @@ static enum fc_err publish_document(void *ctx, const char *key, struct fc_span b
     if (is_held)
         return harvest->now ? fc_harvest_keys_add(harvest->now, &key_hash) : FC_OK;
 
+    err = FC_OK;
     if (same)
         run->counts->unchanged++;
+    else if (!harvest->dry_run)
+        err = add_to_batch(run->batch, key, bytes, is_in_feed ? FC_BATCH_CHANGED : FC_BATCH_FRESH);
     else if (is_in_feed)
         run->counts->changed++;
     else
         run->counts->fresh++;
-
-    err = FC_OK;
-    if (!same && !harvest->dry_run)
-        err = add_to_batch(run->batch, key, bytes);
     if (err == FC_OK && harvest->now)
         err = fc_harvest_keys_add(harvest->now, &key_hash);
     return err;
@@ -169,8 +158,7 @@ static enum fc_err publish_all(struct publish_run *run, const struct fc_rdf *rdf
     enum fc_err err = fc_batch_create(&config, &run->batch);
     if (err == FC_OK)
         err = fc_newest_each(rdf, run, publish_document);
-    if (err == FC_OK)
-        err = fc_batch_flush(run->batch);
+    err = fc_harvest_end_batch(run->batch, err, run->counts);
     fc_batch_destroy(run->batch);
     return err;
 }

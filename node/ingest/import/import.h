@@ -14,6 +14,8 @@ enum {
     FC_HARVEST_DELETES_PERCENT = 10, /* or this share of those the catalogue had */
 };
 
+struct fc_batch;
+
 struct fc_harvest {
     struct fc_publisher *publisher;
     const char *prefix; /* only keys that begin so belong to this catalogue; NULL: all */
@@ -40,6 +42,11 @@ struct fc_harvest_counts {
     uint64_t gone;      /* of those, no longer in the catalogue */
     uint64_t elsewhere; /* entries that another catalogue brings */
 };
+/* Ends the batch like fc_batch_end, and adds what it has stored to `counts`. `batch` may be NULL if
+ * `err` is an error. */
+FC_MUST_USE enum fc_err fc_harvest_end_batch(struct fc_batch *batch, enum fc_err err,
+                                             struct fc_harvest_counts *counts);
+
 /* Without a prefix or a limit, only this catalogue's entries are deleted
  * (node/ingest/import/attribution.h). FC_E_DENIED: more entries would go than the limit allows, and
  * nothing was done; otherwise errors of the calls to the node. The graph is sorted. Entries that

@@ -17,7 +17,6 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/restricted/restricted.h"
-#include "node/ingest/publish/existing_entries.h"
 #include "store/core/record/part.h"
 
 /* Whether the key has the import's prefix, if there is one. */
@@ -51,24 +50,9 @@ static void report_in_order(void *ctx, const char *name, const char *text)
         report_failure(run, name, text);
 }
 
-/* Called for a document that the batch could not publish. Unless it is a part, it was already
- * counted as new or changed, so that is undone. */
 static void on_rejected(void *ctx, const char *iri, const char *text)
 {
-    struct fc_harvesting *run = ctx;
-    const struct fc_publisher *publisher = run->harvest->publisher;
-    struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
-    struct fc_buf existing = {0};
-    report_failure(run, iri, text); /* before the client overwrites its message */
-    if (fc_part_is(fc_span_str(iri)))
-        return;
-    enum fc_err err = fc_held_content(publisher, &key_hash, &existing);
-    bool was_in_feed = err != FC_E_MISSING && err != FC_E_WITHHELD;
-    if (was_in_feed)
-        run->counts->changed--;
-    else
-        run->counts->fresh--;
-    fc_buf_finish(&existing);
+    report_failure(ctx, iri, text);
 }
 
 /* Data attached to a document that was prepared ahead. */
@@ -152,19 +136,19 @@ static enum fc_err publish_document(struct fc_harvesting *run, const struct fc_c
         return FC_OK;
     }
 
-    if (!fc_part_is(fc_span_str(iri))) {
-        if (compared->lookup_err == FC_OK)
-            run->counts->changed++;
-        else
-            run->counts->fresh++;
-    }
+    unsigned effects = 0;
+    if (!fc_part_is(fc_span_str(iri)))
+        effects = compared->lookup_err == FC_OK ? FC_BATCH_CHANGED : FC_BATCH_FRESH;
 
     enum fc_err err = FC_OK;
     if (run->harvest->dry_run) {
+        run->counts->fresh += effects == FC_BATCH_FRESH;
+        run->counts->changed += effects == FC_BATCH_CHANGED;
         run->harvest->publisher->filter_notes.lists_all = true;
         fc_batch_warn(run->batch, iri, &prepared->metadata);
     } else {
-        err = fc_batch_add_read(run->batch, iri, compared->document, &prepared->metadata);
+        err =
+            fc_batch_add_counted(run->batch, iri, compared->document, &prepared->metadata, effects);
     }
     /* Only a document that went through read_ahead has an attachment, and thus a valid `source`. */
     if (err == FC_OK && run->memory && compared->attachment)
@@ -347,6 +331,17 @@ static void report_undescribed(void *ctx, const char *iri)
         report_failure(run, iri, "is listed in the catalogue but not described");
 }
 
+enum fc_err fc_harvest_end_batch(struct fc_batch *batch, enum fc_err err,
+                                 struct fc_harvest_counts *counts)
+{
+    if (!batch)
+        return err;
+    err = fc_batch_end(batch, err);
+    counts->fresh += fc_batch_counts(batch).fresh;
+    counts->changed += fc_batch_counts(batch).changed;
+    return err;
+}
+
 /* Connects the stages that the top of this file describes, and runs the whole catalogue through
  * them. */
 enum fc_err fc_harvesting_put(struct fc_harvesting *run)
@@ -384,8 +379,7 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
         err = run->err;
     if (err == FC_OK)
         err = fc_compare_flush(run->compare);
-    if (err == FC_OK)
-        err = fc_batch_flush(run->batch);
+    err = fc_harvest_end_batch(run->batch, err, run->counts);
     if (err == FC_OK && !run->harvest->part)
         err = fc_dcat_listed_each_undescribed(run->rdf, report_undescribed, run);
     fc_waiting_parts_drop(&run->waiting);

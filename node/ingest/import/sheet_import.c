@@ -242,34 +242,34 @@ static enum fc_err collect_gone(void *ctx, const struct fc_message_entry *entry)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Called for an offer that the batch could not publish. It was already counted as new or changed,
- * so that is undone. */
+/* Called for an offer that the batch could not publish. */
 static void on_refused(void *ctx, const char *key, const char *text)
 {
     struct run *run = ctx;
-    struct fc_buf existing = {0};
     run->result->counts.failed++;
-    const uint64_t number = ++run->result->problem_counts[ERRORS];
-    /* Reported first, because the client reuses `text`. */
-    run->import->rejected(run->import->ctx, key, text, number);
-    if (get_current(run, key, &existing) != FC_E_MISSING)
-        run->result->counts.changed--;
-    else
-        run->result->counts.fresh--;
-    fc_buf_finish(&existing);
+    run->result->problem_counts[ERRORS] += !fc_fault_text_is_not_stored(text);
+    run->import->rejected(run->import->ctx, key, text, run->result->problem_counts[ERRORS]);
 }
 
-/* Counts an offer, and adds it to the batch. Only a new or changed offer comes with a document. */
-static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
+/* Counts an offer that does not go into the batch, which counts the others once they are stored. */
+static void count_offer(struct fc_sheet_result *result, enum fc_sheet_change change, bool moves)
 {
-    struct run *run = ctx;
-    uint64_t *counts[] = {[FC_SHEET_ADDED] = &run->result->counts.fresh,
-                          [FC_SHEET_CHANGED] = &run->result->counts.changed,
-                          [FC_SHEET_UNCHANGED] = &run->result->counts.unchanged,
-                          [FC_SHEET_FAILED] = &run->result->counts.failed,
-                          [FC_SHEET_SKIPPED] = &run->result->skipped};
+    uint64_t *counts[] = {[FC_SHEET_ADDED] = &result->counts.fresh,
+                          [FC_SHEET_CHANGED] = &result->counts.changed,
+                          [FC_SHEET_UNCHANGED] = &result->counts.unchanged,
+                          [FC_SHEET_FAILED] = &result->counts.failed,
+                          [FC_SHEET_SKIPPED] = &result->skipped};
+    ++*counts[change];
+    result->moved += moves;
+}
+
+/* Counts an offer, or adds it to the batch. Only a new or changed offer comes with a document.
+ * `moves` says that it changes its audience. */
+static enum fc_err put_offer(struct run *run, const struct fc_sheet_offer *offer, bool moves)
+{
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
-    ++*counts[offer->change];
+    if (offer->document.len == 0 || run->visitor || run->result->dry)
+        count_offer(run->result, offer->change, moves);
     run->result->has_updates |= offer->is_update;
     fc_report_step(&run->publisher->reporter, run->in_files.count, 0);
     if (offer->exported && (!run->exported || offer->exported < run->exported))
@@ -295,8 +295,12 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
 
     char key[FC_KEY_BYTES_MAX + 1], media_type[] = "application/ld+json";
     (void)snprintf(key, sizeof key, "%s", offer->key);
-    return fc_batch_add_read(run->batch, key, offer->document,
-                             &(struct fc_document){.key = key, .media_type = media_type});
+    unsigned effects = offer->change == FC_SHEET_ADDED ? FC_BATCH_FRESH : FC_BATCH_CHANGED;
+    if (moves)
+        effects |= FC_BATCH_MOVED;
+    return fc_batch_add_counted(run->batch, key, offer->document,
+                                &(struct fc_document){.key = key, .media_type = media_type},
+                                effects);
 }
 
 /* An offer that moves to another audience is published even if its document stays the same. */
@@ -305,16 +309,15 @@ static enum fc_err put_for_audience(struct run *run, const struct fc_sheet_offer
     const struct fc_audience *audience = &run->publisher->audience;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
     if (!fc_harvest_keys_have(&run->other_audience, &key_hash))
-        return put_offer(run, offer);
+        return put_offer(run, offer, false);
     /* A restricted offer becomes public only if the user has asked for that. */
     if (!audience->group && !audience->is_public) {
         (void)snprintf(run->result->restricted, sizeof run->result->restricted, "%s", offer->key);
         return FC_E_DENIED;
     }
-    if (offer->change != FC_SHEET_FAILED && offer->change != FC_SHEET_SKIPPED)
-        run->result->moved++;
+    const bool moves = offer->change != FC_SHEET_FAILED && offer->change != FC_SHEET_SKIPPED;
     if (offer->change != FC_SHEET_UNCHANGED)
-        return put_offer(run, offer);
+        return put_offer(run, offer, moves);
 
     struct fc_buf document = {0};
     struct fc_sheet_offer moved = *offer;
@@ -324,7 +327,7 @@ static enum fc_err put_for_audience(struct run *run, const struct fc_sheet_offer
     if (err == FC_OK && !run->silent && run->plan->dry_run)
         fc_label_warnings_preview(run->publisher, offer->key, moved.document);
     if (err == FC_OK)
-        err = put_offer(run, &moved);
+        err = put_offer(run, &moved, true);
     fc_buf_finish(&document);
     return err;
 }
@@ -391,8 +394,9 @@ static enum fc_err read_files(struct run *run)
         run->path = import->files[i].path;
         err = fc_sheet_read(import->files[i].bytes, &options, &sink);
     }
-    if (err == FC_OK)
-        err = fc_batch_flush(run->batch);
+    err = fc_harvest_end_batch(run->batch, err, counts);
+    if (run->batch)
+        run->result->moved += fc_batch_counts(run->batch).moved;
     fc_report_end(&run->publisher->reporter);
 
     fc_harvest_keys_sort(&run->in_files);

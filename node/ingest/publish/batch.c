@@ -30,15 +30,16 @@ struct fc_batch {
      * counts for less, since nothing is sent while the first is gathered. */
     struct fc_spool *gathering, *sending;
     size_t window_bytes;
-    uint64_t sent_bytes;     /* of the window that is sent, and of those before */
-    uint64_t added, settled; /* documents, and of how many it is known what became of them */
+    uint64_t sent_bytes; /* of the window that is sent, and of those before */
+    uint64_t added;      /* documents */
     /* What is on its way until fc_batch_wait looks at what became of it: */
     struct fc_background_call call;
     bool under_way;
     struct fc_shipment *shipment;
-    struct fc_shipment_outcome sent;
+    struct fc_batch_counts sent;
     enum fc_err answer;
     struct fc_faults refused, met_meanwhile; /* told in this order */
+    struct fc_faults abandoned;              /* without texts, until fc_batch_end tells them */
     struct fc_document_warnings warnings;
     struct fc_desc_cache names;
 };
@@ -79,6 +80,7 @@ void fc_batch_destroy(struct fc_batch *batch)
     fc_document_warnings_finish(&batch->warnings);
     fc_faults_finish(&batch->refused);
     fc_faults_finish(&batch->met_meanwhile);
+    fc_faults_finish(&batch->abandoned);
     free(batch);
 }
 
@@ -131,10 +133,17 @@ static void refuse(void *ctx, const char *place, const char *text)
         batch->answer = FC_E_NOMEM;
 }
 
+/* Without memory, the document is only counted. */
+static void abandon(void *ctx, const char *place)
+{
+    struct fc_batch *batch = ctx;
+    (void)fc_faults_add(&batch->abandoned, place, "");
+}
+
 static void carry(void *ctx)
 {
     struct fc_batch *batch = ctx;
-    const struct fc_shipment_faults faults = {batch, refuse};
+    const struct fc_shipment_faults faults = {batch, refuse, abandon};
     enum fc_err err = fc_shipment_send(batch->shipment, batch->sending, &faults, &batch->sent);
     batch->answer = err == FC_OK ? batch->answer : err;
 }
@@ -142,14 +151,18 @@ static void carry(void *ctx)
 /* What was added and will not be sent any more. */
 static void give_up(struct fc_batch *batch)
 {
-    batch->counts.failed += batch->added - batch->settled;
-    batch->settled = batch->added;
+    fc_spool_sort(batch->gathering);
+    for (struct fc_spooled item; fc_spool_front(batch->gathering, &item);) {
+        batch->counts.failed++;
+        abandon(batch, item.place);
+        fc_spool_take(batch->gathering);
+    }
     fc_spool_clear(batch->gathering);
 }
 
 enum fc_err fc_batch_wait(struct fc_batch *batch)
 {
-    const struct fc_batch_counts *sent = &batch->sent.counts;
+    const struct fc_batch_counts *sent = &batch->sent;
     if (!batch->under_way)
         return FC_OK;
     fc_call_wait(&batch->call);
@@ -157,7 +170,9 @@ enum fc_err fc_batch_wait(struct fc_batch *batch)
     batch->counts.published += sent->published;
     batch->counts.unchanged += sent->unchanged;
     batch->counts.failed += sent->failed;
-    batch->settled += batch->sent.settled;
+    batch->counts.fresh += sent->fresh;
+    batch->counts.changed += sent->changed;
+    batch->counts.moved += sent->moved;
     tell_all(batch, &batch->refused);
     tell_all(batch, &batch->met_meanwhile);
     fc_spool_clear(batch->sending);
@@ -179,7 +194,7 @@ static enum fc_err turn(struct fc_batch *batch)
     batch->sent_bytes += fc_spool_bytes(batch->sending);
     if (batch->sent_bytes > batch->window_bytes)
         batch->window_bytes = window_for(batch->sent_bytes);
-    batch->sent = (struct fc_shipment_outcome){0};
+    batch->sent = (struct fc_batch_counts){0};
     batch->answer = FC_OK;
     batch->under_way = true;
     if (batch->config.ahead) {
@@ -204,6 +219,25 @@ enum fc_err fc_batch_flush(struct fc_batch *batch)
     return err;
 }
 
+enum fc_err fc_batch_end(struct fc_batch *batch, enum fc_err err)
+{
+    const struct fc_batch_config *config = &batch->config;
+    const enum fc_err sent = err == FC_OK ? fc_batch_flush(batch) : fc_batch_wait(batch);
+    err = err == FC_OK ? sent : err;
+    if (err == FC_OK)
+        return FC_OK;
+    give_up(batch);
+
+    char text[FC_TEXT_BYTES_MAX + sizeof FC_FAULT_NOT_STORED];
+    snprintf(text, sizeof text, FC_FAULT_NOT_STORED "%s",
+             config->explain ? config->explain(config->ctx, err)
+                             : fc_publisher_explain(config->publisher, err));
+    for (size_t i = 0; i < batch->abandoned.count; i++)
+        tell(batch, batch->abandoned.list[i].place, text);
+    fc_faults_finish(&batch->abandoned);
+    return err;
+}
+
 /* After a part, the window grows by up to one delta, so that the part's dataset joins it. */
 static bool window_is_full(const struct fc_batch *batch, const char *last_key)
 {
@@ -213,7 +247,8 @@ static bool window_is_full(const struct fc_batch *batch, const char *last_key)
 }
 
 static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_span bytes,
-                          const struct fc_document *document, enum fc_status status)
+                          const struct fc_document *document, enum fc_status status,
+                          unsigned effects)
 {
     const struct fc_spooled item = {.number = batch->added,
                                     .key_hash = fc_key_hash(fc_span_str(document->key)),
@@ -221,7 +256,8 @@ static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_s
                                     .key = document->key,
                                     .media_type = document->media_type,
                                     .bytes = bytes,
-                                    .status = status};
+                                    .status = status,
+                                    .effects = effects};
     enum fc_err err = fc_spool_add(batch->gathering, &item);
     if (err != FC_OK)
         return err;
@@ -284,19 +320,20 @@ void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_do
 }
 
 static enum fc_err add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,
-                            const struct fc_document *document, enum fc_status status)
+                            const struct fc_document *document, enum fc_status status,
+                            unsigned effects)
 {
     bool good = false;
     enum fc_err err = check_key(batch, place, document, &good);
     if (good)
         fc_batch_warn(batch, place, document);
-    return err == FC_OK && good ? append(batch, place, bytes, document, status) : err;
+    return err == FC_OK && good ? append(batch, place, bytes, document, status, effects) : err;
 }
 
 enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,
                               const struct fc_document *document)
 {
-    return add_read(batch, place, bytes, document, FC_STATUS_ACTIVE);
+    return add_read(batch, place, bytes, document, FC_STATUS_ACTIVE, 0);
 }
 
 enum fc_err fc_batch_add_unread(struct fc_batch *batch, const struct fc_entry *entry,
@@ -306,7 +343,7 @@ enum fc_err fc_batch_add_unread(struct fc_batch *batch, const struct fc_entry *e
                                       .media_type = (char *)fc_span_dup(entry->media_type)};
     enum fc_err err = FC_E_NOMEM;
     if (named.key && named.media_type)
-        err = append(batch, named.key, bytes, &named, entry->status);
+        err = append(batch, named.key, bytes, &named, entry->status, 0);
     free(named.key);
     free(named.media_type);
     return err;
@@ -318,13 +355,8 @@ static bool shows_warnings(const struct fc_batch *batch)
     return batch->config.publisher && batch->config.publisher->reporter.wants_notes;
 }
 
-enum fc_err fc_batch_add(struct fc_batch *batch, const char *place, struct fc_span bytes)
-{
-    return fc_batch_add_as(batch, place, bytes, NULL);
-}
-
-enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place, struct fc_span bytes,
-                            const struct fc_restricted_offer *as)
+static enum fc_err read_and_add(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                                const struct fc_restricted_offer *as, unsigned effects)
 {
     struct fc_document document = {0};
     struct fc_error fault;
@@ -341,15 +373,35 @@ enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place, struct fc
         struct fc_document named = document;
         named.key = (char *)fc_span_dup(as->key);
         named.media_type = (char *)fc_span_dup(as->media_type);
-        err = named.key && named.media_type ? add_read(batch, place, bytes, &named, as->status)
-                                            : FC_E_NOMEM;
+        err = named.key && named.media_type
+                  ? add_read(batch, place, bytes, &named, as->status, effects)
+                  : FC_E_NOMEM;
         free(named.key);
         free(named.media_type);
     } else {
-        err = fc_batch_add_read(batch, place, bytes, &document);
+        err = add_read(batch, place, bytes, &document, FC_STATUS_ACTIVE, effects);
     }
     fc_document_finish(&document);
     return err;
+}
+
+enum fc_err fc_batch_add(struct fc_batch *batch, const char *place, struct fc_span bytes)
+{
+    return read_and_add(batch, place, bytes, NULL, 0);
+}
+
+enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                            const struct fc_restricted_offer *as)
+{
+    return read_and_add(batch, place, bytes, as, 0);
+}
+
+enum fc_err fc_batch_add_counted(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                                 const struct fc_document *document, unsigned effects)
+{
+    if (!document)
+        return read_and_add(batch, place, bytes, NULL, effects);
+    return add_read(batch, place, bytes, document, FC_STATUS_ACTIVE, effects);
 }
 
 /* -- error position ---------------------------------------------------------------------------- */

@@ -18,6 +18,14 @@ struct fc_batch_counts {
     uint64_t published; /* new or changed */
     uint64_t unchanged;
     uint64_t failed;
+    uint64_t fresh, changed, moved; /* stored documents that were added with that effect */
+};
+/* What storing a document does to the feed. An importer knows that when it adds the document, but
+ * it counts only once the node has stored it. */
+enum fc_batch_effect {
+    FC_BATCH_FRESH = 1,
+    FC_BATCH_CHANGED = 2,
+    FC_BATCH_MOVED = 4, /* to another audience */
 };
 /* `send` signs a full batch and hands it on; `fault` is told of each document that did not go
  * through. */
@@ -46,6 +54,10 @@ FC_MUST_USE enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *plac
 /* The same of one that was read already. */
 FC_MUST_USE enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place,
                                           struct fc_span bytes, const struct fc_document *document);
+/* The same with a set of enum fc_batch_effect. If `document` is NULL, it is read here. */
+FC_MUST_USE enum fc_err fc_batch_add_counted(struct fc_batch *batch, const char *place,
+                                             struct fc_span bytes,
+                                             const struct fc_document *document, unsigned effects);
 /* Adds a copy of another feed's entry, with its key, media type and status. The document is not
  * examined, and its place is its key. The caller adds each key once. */
 FC_MUST_USE enum fc_err fc_batch_add_unread(struct fc_batch *batch, const struct fc_entry *entry,
@@ -61,6 +73,9 @@ void fc_batch_defer(struct fc_batch *batch);
 const char *fc_batch_place(const struct fc_batch *batch, const struct fc_hash *key_hash);
 /* Sends what is left. */
 FC_MUST_USE enum fc_err fc_batch_flush(struct fc_batch *batch);
+/* Flushes, unless `err` has ended the reading. After any error, each document that was added and
+ * not stored is a fault that begins with FC_FAULT_NOT_STORED. Returns the first error. */
+FC_MUST_USE enum fc_err fc_batch_end(struct fc_batch *batch, enum fc_err err);
 struct fc_batch_counts fc_batch_counts(const struct fc_batch *batch);
 /* A fault that was found elsewhere counts, too. */
 void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text);

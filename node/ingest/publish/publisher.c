@@ -150,11 +150,12 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
         err = fc_author_sign_head(&publisher->key, head_body, delta_ops, contents, count, &record);
         publisher->unconfirmed = err == FC_E_IO || err == FC_E_FULL;
     }
+    if (err == FC_OK)
+        err = submit(publisher, fc_buf_span(&record), delta_ops, contents, count);
     if (err == FC_OK) {
         *changed = ops.count > extra ? ops.count - extra : 0;
         publisher->not_active += fc_ops_count_inactive(delta_ops);
         publisher->version = fc_counter_state(publisher->key.counter)->version;
-        err = submit(publisher, fc_buf_span(&record), delta_ops, contents, count);
     }
     /* The key may be outside the home, where no erasure pass finds its counter. */
     if (err == FC_OK && fc_counter_erase_earlier(publisher->key.counter) != FC_OK)

@@ -25,6 +25,7 @@ struct header {
     struct fc_hash key_hash;
     size_t len;
     enum fc_status status;
+    unsigned effects;
 };
 
 struct block {
@@ -113,7 +114,7 @@ enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *docume
 {
     const char *const texts[] = {document->place, document->key, document->media_type};
     const struct header header = {document->number, document->key_hash, document->bytes.len,
-                                  document->status};
+                                  document->status, document->effects};
     size_t lens[3], len = sizeof header + document->bytes.len;
     assert(spool->next == 0);
     for (size_t i = 0; i < 3; i++) {
@@ -174,6 +175,7 @@ bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out)
     out->number = header.number;
     out->key_hash = header.key_hash;
     out->status = header.status;
+    out->effects = header.effects;
     out->place = read_string(&at);
     out->key = read_string(&at);
     out->media_type = read_string(&at);

@@ -19,6 +19,7 @@ struct fc_spooled {
     const char *place, *key, *media_type;
     struct fc_span bytes;
     enum fc_status status; /* for a new entry */
+    unsigned effects;      /* a set of enum fc_batch_effect */
 };
 
 FC_MUST_USE enum fc_err fc_spool_create(struct fc_spool **spool);

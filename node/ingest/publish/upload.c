@@ -26,7 +26,8 @@ enum {
 struct fc_shipment {
     const struct fc_batch_config *config;
     const struct fc_shipment_faults *faults;
-    struct fc_shipment_outcome *outcome;
+    struct fc_batch_counts *counts;
+    enum fc_err stop; /* the error that has ended the sending */
     /* Arrays for the current delta, each with capacity ops_max: */
     struct fc_spooled *items;
     struct fc_op *ops;
@@ -93,42 +94,54 @@ static const char *explain_error(const struct fc_shipment *shipment, enum fc_err
                            : fc_publisher_explain(config->publisher, err);
 }
 
+static void count_stored(struct fc_shipment *shipment, uint32_t from, uint32_t to, uint32_t changed)
+{
+    struct fc_batch_counts *counts = shipment->counts;
+    counts->published += changed;
+    counts->unchanged += changed < to - from ? to - from - changed : 0;
+    for (uint32_t i = from; i < to; i++) {
+        const unsigned effects = shipment->items[i].effects;
+        counts->fresh += (effects & FC_BATCH_FRESH) != 0;
+        counts->changed += (effects & FC_BATCH_CHANGED) != 0;
+        counts->moved += (effects & FC_BATCH_MOVED) != 0;
+    }
+}
+
+static void count_failed(struct fc_shipment *shipment, uint32_t from, uint32_t to, enum fc_err err)
+{
+    const struct fc_shipment_faults *faults = shipment->faults;
+    shipment->counts->failed += to - from;
+    for (uint32_t i = from; i < to; i++)
+        if (shipment->stop != FC_OK)
+            faults->abandon(faults->ctx, shipment->items[i].place);
+        else
+            faults->tell(faults->ctx, shipment->items[i].place, explain_error(shipment, err));
+}
+
 /* Sends the items in [from, to) as one delta. If the node rejects the delta, each half is sent in
  * turn, until the invalid items are alone and can be reported.
  *
- * `*quota_full` is set once a single item exceeds the quota. While it is set, ranges are reported
- * as failed without being sent. */
-static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint32_t to,
-                              bool *quota_full)
+ * `*quota_full` is set once a single item exceeds the quota. After that, or after the sending has
+ * stopped, ranges fail without being sent. */
+static void send_range(struct fc_shipment *shipment, uint32_t from, uint32_t to, bool *quota_full)
 {
-    struct fc_batch_counts *counts = &shipment->outcome->counts;
     uint32_t changed = 0, count = to - from;
-    enum fc_err err = *quota_full ? FC_E_QUOTA : send_delta(shipment, from, count, &changed);
+    enum fc_err err = shipment->stop;
+    if (err == FC_OK)
+        err = *quota_full ? FC_E_QUOTA : send_delta(shipment, from, count, &changed);
+
     if (err == FC_OK) {
-        shipment->outcome->settled += count;
-        counts->published += changed;
-        counts->unchanged += changed < count ? count - changed : 0;
-        return FC_OK;
-    }
-
-    if (!is_document_error(err))
-        return err;
-    if (count == 1 || *quota_full) {
-        /* Once the quota is full, the remaining entries need not be tried one by one. */
+        count_stored(shipment, from, to, changed);
+    } else if (!is_document_error(err)) {
+        shipment->stop = err;
+        count_failed(shipment, from, to, err);
+    } else if (count == 1 || *quota_full) {
         *quota_full = *quota_full || err == FC_E_QUOTA;
-        shipment->outcome->settled += count;
-        counts->failed += count;
-        for (uint32_t i = from; i < to; i++) {
-            shipment->faults->tell(shipment->faults->ctx, shipment->items[i].place,
-                                   explain_error(shipment, err));
-        }
-        return FC_OK;
+        count_failed(shipment, from, to, err);
+    } else {
+        send_range(shipment, from, from + count / 2, quota_full);
+        send_range(shipment, from + count / 2, to, quota_full);
     }
-
-    err = send_range(shipment, from, from + count / 2, quota_full);
-    if (err != FC_OK)
-        return err;
-    return send_range(shipment, from + count / 2, to, quota_full);
 }
 
 static int compare_input_positions(const void *a, const void *b)
@@ -242,39 +255,34 @@ static void make_ops(struct fc_shipment *shipment, uint32_t from, uint32_t to)
 static size_t next_delta_bytes(struct fc_shipment *shipment)
 {
     struct fc_publisher *publisher = shipment->config->publisher;
-    if (!publisher || !publisher->client || !shipment->is_bulk)
+    if (!publisher || !publisher->client || !shipment->is_bulk || shipment->stop != FC_OK)
         return SIZE_MAX;
     uint64_t changes = fc_publisher_other_changes(publisher);
     return fc_pace_next(&shipment->pace, changes, fc_clock_mono_us());
 }
 
 /* Sends the items as one delta, or as several while others write. Parts stay with their dataset. */
-static enum fc_err send_items(struct fc_shipment *shipment)
+static void send_items(struct fc_shipment *shipment)
 {
-    enum fc_err err = FC_OK;
     bool quota_full = false;
-    for (uint32_t from = 0, to = 0; err == FC_OK && from < shipment->count; from = to) {
+    for (uint32_t from = 0, to = 0; from < shipment->count; from = to) {
         size_t bytes = 0, wanted = next_delta_bytes(shipment);
         /* Extend the range to the wanted size, and then further while it ends with a part. */
         while (to < shipment->count && (bytes < wanted || is_part(&shipment->items[to - 1])))
             bytes += shipment->items[to++].bytes.len + FC_PACE_ENTRY_BYTES;
         make_ops(shipment, from, to);
-        err = send_range(shipment, from, to, &quota_full);
+        send_range(shipment, from, to, &quota_full);
     }
-    return err;
 }
 
 enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,
                              const struct fc_shipment_faults *faults,
-                             struct fc_shipment_outcome *outcome)
+                             struct fc_batch_counts *counts)
 {
-    enum fc_err err = FC_OK;
     shipment->faults = faults;
-    shipment->outcome = outcome;
-    take_items(shipment, spool);
-    while (err == FC_OK && shipment->count > 0) {
-        err = send_items(shipment);
-        take_items(shipment, spool);
-    }
-    return err;
+    shipment->counts = counts;
+    shipment->stop = FC_OK;
+    for (take_items(shipment, spool); shipment->count > 0; take_items(shipment, spool))
+        send_items(shipment);
+    return shipment->stop;
 }

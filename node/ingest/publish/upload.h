@@ -22,19 +22,15 @@ struct fc_shipment_faults {
     void *ctx;
     /* `place` says where the document was read, and `text` why it failed. */
     void (*tell)(void *ctx, const char *place, const char *text);
+    /* The document was not stored, because an error stopped the sending. */
+    void (*abandon)(void *ctx, const char *place);
 };
 
-struct fc_shipment_outcome {
-    /* These count entries. The node may add entries of its own to a delta, so they can exceed the
-     * number of documents. */
-    struct fc_batch_counts counts;
-    uint64_t settled; /* documents whose outcome is known */
-};
-
-/* Sends all documents of a sorted spool. An error that the documents did not cause stops it and is
- * returned. */
+/* Sends all documents of a sorted spool. An error that the documents did not cause is returned,
+ * and the rest are abandoned. The node may add entries of its own to a delta, so `published` can
+ * exceed the number of documents. */
 FC_MUST_USE enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,
                                          const struct fc_shipment_faults *faults,
-                                         struct fc_shipment_outcome *outcome);
+                                         struct fc_batch_counts *counts);
 
 #endif

@@ -67,7 +67,8 @@ static void print_failures(const struct fc_faults *faults, const char *quota_mes
     } reasons[REASONS_MAX] = {{0}};
     for (size_t i = 0; i < faults->count; i++) {
         size_t slot = 0;
-        if (fc_fault_is(&faults->list[i], quota_message))
+        if (fc_fault_is(&faults->list[i], quota_message) ||
+            fc_fault_text_is_not_stored(faults->list[i].text))
             continue;
         while (slot < REASONS_MAX - 1 && reasons[slot].text &&
                strcmp(reasons[slot].text, faults->list[i].text) != 0)

@@ -181,8 +181,9 @@ static enum fc_exit report_import(struct import *import, const struct fc_harvest
     const struct fc_price_list *list = &import->saved->list;
     struct fc_harvest_counts *counts = &import->report.counts;
     struct fc_cli *cli = import->cli;
-    const bool exceeds_delete_limit = err == FC_E_DENIED && counts->gone > 0 &&
-                                      counts->fresh + counts->changed + counts->unchanged == 0;
+    const bool exceeds_delete_limit =
+        err == FC_E_DENIED && counts->gone > 0 &&
+        counts->fresh + counts->changed + counts->unchanged + counts->failed == 0;
     if (exceeds_delete_limit) {
         fc_import_report_refusal(cli, &import->report);
         return FC_EXIT_REFUSED;

@@ -55,7 +55,7 @@ static void print_problem(void *ctx, const char *path, const struct fc_sheet_pro
 static void print_rejected(void *ctx, const char *key, const char *text, uint64_t number)
 {
     struct output *output = ctx;
-    if (number <= PRINTED_MAX && !output->cli->json)
+    if (number <= PRINTED_MAX && !output->cli->json && !fc_fault_text_is_not_stored(text))
         fc_cli_warn(output->cli, "%s: %s", key, text);
     fc_faults_keep(&output->faults, output->cli, key, text);
 }

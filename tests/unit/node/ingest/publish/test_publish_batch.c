@@ -165,6 +165,48 @@ static void the_good_ones_go_through(void **state)
     fc_batch_destroy(batch);
 }
 
+/* The disk fills up after the first delta. */
+static enum fc_err send_once(void *ctx, const struct fc_op *ops, uint32_t op_count,
+                             const struct fc_content *contents, uint32_t content_count,
+                             uint32_t *changed)
+{
+    struct seen *seen = ctx;
+    const enum fc_err err = send(ctx, ops, op_count, contents, content_count, changed);
+    seen->answer = FC_E_FULL;
+    return err;
+}
+
+static void only_stored_documents_are_counted(void **state)
+{
+    /* The sending fails, or the reading does before anything is sent. */
+    static const struct {
+        enum fc_err reading, result;
+        unsigned stored;
+    } cases[] = {{FC_OK, FC_E_FULL, 4}, {FC_E_CLOSED, FC_E_CLOSED, 0}};
+    (void)state;
+    for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
+        struct seen seen = {0};
+        struct fc_batch *batch = NULL;
+        const struct fc_batch_config config = {
+            .ops_max = 4, .ctx = &seen, .send = send_once, .explain = explain, .fault = fault};
+        assert_int_equal(fc_batch_create(&config, &batch), FC_OK);
+        for (unsigned i = 0; i < 11; i++) {
+            char text[64];
+            snprintf(text, sizeof text, "{\"id\":\"https://x.example/%u\"}", i);
+            const unsigned effects = (i % 2 ? FC_BATCH_FRESH : FC_BATCH_CHANGED) | FC_BATCH_MOVED;
+            assert_int_equal(fc_batch_add_counted(batch, "place", fc_span_str(text), NULL, effects),
+                             FC_OK);
+        }
+        assert_int_equal(fc_batch_end(batch, cases[c].reading), cases[c].result);
+        const struct fc_batch_counts counts = fc_batch_counts(batch);
+        assert_int_equal(counts.fresh + counts.changed, cases[c].stored);
+        assert_int_equal(counts.moved, cases[c].stored);
+        assert_int_equal(counts.failed, 11 - cases[c].stored);
+        assert_int_equal(seen.faults, counts.failed);
+        fc_batch_destroy(batch);
+    }
+}
+
 static void many_keys_are_remembered(void **state)
 {
     (void)state;
@@ -330,6 +372,7 @@ int main(void)
         cmocka_unit_test(more_is_put_in_order_for_a_large_feed),
         cmocka_unit_test(parts_share_a_delta_with_their_dataset),
         cmocka_unit_test(the_good_ones_go_through),
+        cmocka_unit_test(only_stored_documents_are_counted),
         cmocka_unit_test(many_keys_are_remembered),
         cmocka_unit_test(who_reads_on_hears_the_same),
         cmocka_unit_test(what_ends_the_run_is_heard_later),
