@@ -3,6 +3,7 @@
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/existing_entries.h"
 #include "node/os/clock.h"
+#include "store/derived/offers/exchange.h"
 
 enum { RENEWAL_MS = 12 * 60 * 60 * 1000 };
 
@@ -84,16 +85,22 @@ enum fc_err fc_rates_publish(struct fc_publisher *publisher, const struct fc_pri
     publisher->audience = (struct fc_audience){.is_public = true};
     enum fc_err err = fc_held_content(publisher, &key_hash, &old);
     const bool is_new = err == FC_E_MISSING || err == FC_E_WITHHELD;
-    const bool is_same = err == FC_OK && fc_span_eq(fc_buf_span(&old), fc_buf_span(&content));
+    struct fc_error reason;
+    const bool is_older = fc_exchange_check_order(fc_buf_span(&old), fc_buf_span(&content),
+                                                  fc_clock_wall_ms(), &reason) != FC_OK;
+    if (is_older)
+        fc_report_warning(&publisher->reporter, "%s", reason.text);
+    const bool stays =
+        is_older || (err == FC_OK && fc_span_eq(fc_buf_span(&old), fc_buf_span(&content)));
     if (is_new)
         err = FC_OK;
-    if (err == FC_OK && !is_same && !is_dry_run)
+    if (err == FC_OK && !stays && !is_dry_run)
         err = send_entry(&sending, key, &content);
     if (err != FC_OK || sending.is_refused)
         counts->failed++;
     else if (is_new)
         counts->fresh++;
-    else if (is_same)
+    else if (stays)
         counts->unchanged++;
     else
         counts->changed++;

@@ -12,8 +12,9 @@
 FC_MUST_USE enum fc_err fc_list_entry_publish(struct fc_publisher *publisher, const char *url,
                                               struct fc_list_check check);
 
-/* Publishes a list of exchange rates for everyone, unless the feed has the same, and counts that
- * one entry. A list without a URL is taken to be the ECB's. Returns the errors of the node. */
+/* Publishes a list of exchange rates for everyone, unless the feed has the same or newer ones, and
+ * counts that one entry. Older rates get a warning, and count as unchanged. A list without a URL is
+ * taken to be the ECB's. Returns the errors of the node. */
 FC_MUST_USE enum fc_err fc_rates_publish(struct fc_publisher *publisher,
                                          const struct fc_price_list *list, bool is_import,
                                          bool is_dry_run, struct fc_harvest_counts *counts);

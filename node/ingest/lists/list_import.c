@@ -145,6 +145,15 @@ static enum fc_err publish(const struct fc_harvest *plan, const struct fc_price_
     return err;
 }
 
+static enum fc_err import_rates(const struct fc_harvest *plan, const struct fc_price_list *list,
+                                struct fc_harvest_counts *counts)
+{
+    const enum fc_err err = fc_rates_publish(plan->publisher, list, true, plan->dry_run, counts);
+    if (counts->failed > 0)
+        plan->fault(plan->ctx, FC_RATES_KEY, FC_FAULT_NOT_STORED "the node did not take the rates");
+    return err;
+}
+
 enum fc_err fc_list_import(const struct fc_harvest *plan, const struct fc_price_list *list,
                            struct fc_rdf *documents, bool forces, struct fc_harvest_counts *counts,
                            struct fc_error *error)
@@ -154,7 +163,7 @@ enum fc_err fc_list_import(const struct fc_harvest *plan, const struct fc_price_
     bool deletes = plan->limited && !plan->keep && list->failed == 0 && !list->lacks_pages;
     bool unused;
     if (list->is_rates)
-        return fc_rates_publish(plan->publisher, list, true, plan->dry_run, counts);
+        return import_rates(plan, list, counts);
     enum fc_err err = fc_list_guard_check(&guard, &unused, error);
     if (err == FC_OK)
         err = find_gone(plan, list, documents, counts);

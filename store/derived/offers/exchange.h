@@ -1,5 +1,5 @@
-/* The exchange rates that a node uses: its operator's, or else those of the first mirror that the
- * governors trust with them. No other member's count, because false rates would reorder every
+/* The exchange rates that a node uses: the newest of its operator's and those of the mirrors that
+ * the governors trust with them. No other member's count, because false rates would reorder every
  * ranking. The operator controls this node's answers anyway. */
 #ifndef FC_STORE_DERIVED_OFFERS_EXCHANGE_H
 #define FC_STORE_DERIVED_OFFERS_EXCHANGE_H
@@ -27,5 +27,10 @@ struct fc_exchange { /* all zero: there are no rates */
  * the result may change without a commit. Returns FC_E_NOMEM or a store error. */
 FC_MUST_USE enum fc_err fc_exchange_load(struct fc_replica *replica, uint64_t now_ms,
                                          uint64_t *next_change_ms, struct fc_exchange *out);
+
+/* Returns FC_E_STALE if `content` has exchange rates of an earlier day than the rates entry `held`,
+ * with the reason in `error`. Rates that are dated in the future never block others. */
+FC_MUST_USE enum fc_err fc_exchange_check_order(struct fc_span held, struct fc_span content,
+                                                uint64_t now_ms, struct fc_error *error);
 
 #endif

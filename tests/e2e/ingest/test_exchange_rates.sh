@@ -74,7 +74,29 @@ said "about 88.00 EUR a month (110.00 USD, rate 1.25 of .*, Invented Bank, signe
 cursor=$(answer currency:EUR .next limit=1 | tr -d '"')
 is "franc" ranked currency:EUR limit=1 "cursor=$cursor"
 
-# The operator's own rates come first, and end the pages of the earlier ones.
+# Older rates replace no newer ones, whether they are imported or published as a document.
+newest=$(fc hub get urn:fedcat:list:rates --participant "Alpha SARL" | tee newest.json | cksum)
+rates 2 9 >older.xml
+for dry_run in --dry-run ""; do
+    quietly import older.xml --as alpha.example --from "$url" $dry_run
+    said "older than the published ones"
+    said "0 changed, 1 unchanged"
+done
+sed "s/$(date -u -d '1 day ago' +%F)/$(date -u -d '2 days ago' +%F)/" newest.json >older.json
+expect 2 fc hub publish older.json --as alpha.example >out 2>&1
+said "older than the published ones"
+equals "$newest" cksum < <(fc hub get urn:fedcat:list:rates --participant "Alpha SARL")
+
+# The newest rates count, whoever has them. On the same day, the operator's come first.
+rates 2 2 >own.xml
+quietly import own.xml
+is "dollar franc euro dinar" ranked currency:EUR
+is 1.25 answer currency:EUR '.hits[0].monthly.converted.rate'
+rates 1 2 >own.xml
+quietly import own.xml
+is 2 answer currency:EUR '.hits[0].monthly.converted.rate'
+
+# Other rates end the pages of the earlier ones.
 rates 0 1.0 >site/daily.xml
 quietly source add "$url" --name rates --any-address
 is "franc euro dollar dinar" ranked currency:EUR
@@ -82,6 +104,11 @@ is 410 answer currency:EUR .status limit=1 "cursor=$cursor"
 quietly source pause rates
 rates 30 1.0 >site/daily.xml
 eventually 30 fc hub source run rates
+is "franc euro dollar dinar" ranked currency:EUR
+
+# To go back to older rates, the operator deletes the newer ones.
+quietly delete urn:fedcat:list:rates
+eventually 30 fc hub source run rates --anew
 is "dollar franc euro dinar" ranked currency:EUR
 decide rules mirror remove "Alpha SARL" --url "$url"
 is '"fedcat source run"' answer currency:EUR .note_meant
