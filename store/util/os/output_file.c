@@ -193,7 +193,7 @@ static enum fc_err keep_old(const char *path, const struct fc_output_rule *rule,
 {
     char copy[PATH_MAX];
     struct old_file old;
-    bool is_new;
+    bool is_new = false;
     enum fc_err err = inspect(path, rule, &old);
     if (err != FC_OK || !old.needs_copy || (next && fc_hash_eq(next, &old.contents)))
         return err;
@@ -302,7 +302,7 @@ static enum fc_err set_aside(struct fc_output_log *log)
 {
     char copy[PATH_MAX];
     struct old_file old;
-    bool is_new;
+    bool is_new = false;
     enum fc_err err = inspect(log->path, &log->rule, &old);
     if (err != FC_OK || !old.has_contents)
         return err;

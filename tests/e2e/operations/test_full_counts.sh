@@ -2,7 +2,7 @@
 # On a full disk, commands count what was stored and what failed, with and without a running node.
 . "$(dirname "$0")/../lib.sh"
 e2e=$(cd "$(dirname "$0")/.." && pwd)
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 
 mkdir solo site
 mount -t tmpfs -o size=20m,mode=0700 tmpfs solo 2>/dev/null ||

@@ -3,7 +3,7 @@
 # a copy of anything else, and can be repeated without leaving more copies.
 . "$(dirname "$0")/../lib.sh"
 
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 exec </dev/null
 found hub
 offer docs one
