@@ -86,7 +86,8 @@ mv portal.ttl site
 before=$(entries)
 fill
 expect 1 fc solo source run portal --anew 2>err
-{ fc solo source list --json && fc solo source report portal --json; } >out
+fc solo source list --json >out
+fc solo source report portal --json >>out
 jq -es '[.. | objects | select(has("new"))] | length > 0 and all(.new + .changed == 0)' out \
     >/dev/null || fail "the harvest counts what it did not store: $(cat out err)"
 rm solo/ballast

@@ -31,7 +31,8 @@ chmod 640 own
 # Each row is a file name, and the command that writes it.
 while read -r name command; do
     eval "words=($command)"
-    rm -rf out && mkdir out
+    rm -rf out
+    mkdir out
     cp -p own "out/$name"
     # shellcheck disable=SC2154 # eval sets it
     writes "${words[@]}" "out/$name"
@@ -68,7 +69,8 @@ draft.fcr      federation new --name Other --governor Alice,FR,alice.key --out
 END
 
 # A nightly export leaves one file, although the catalogue changes. An empty file needs no copy.
-rm -r out && mkdir out
+rm -r out
+mkdir out
 : >out/dump
 for text in first second third; do
     offer docs one "$text"
@@ -118,7 +120,8 @@ fc hub export --quiet --out /dev/stdout >>out/log
 cat own out/new | cmp - out/log
 
 # A command that fails leaves the file as it was.
-rm -r out && mkdir out
+rm -r out
+mkdir out
 cp -p own out/dump
 expect 4 fc hub export --participant nobody --out out/dump 2>/dev/null
 [ "$(ls -A out)" = dump ] || fail "a failed export left $(ls -A out)"
