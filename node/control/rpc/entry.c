@@ -3,9 +3,9 @@
 #include <ctype.h>
 
 #include "node/control/rpc/call.h"
-#include "node/control/rpc/precedence.h"
 #include "node/control/rpc/withheld.h"
 #include "store/core/proof/proof.h"
+#include "store/derived/changelog/precedence.h"
 
 struct listing {
     struct fc_page page;

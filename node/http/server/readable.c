@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "node/control/rpc/precedence.h"
 #include "node/state/restricted/opened_links.h"
+#include "store/derived/changelog/precedence.h"
 
 /* A view lags behind the public replica, so its copy of an offer counts only if
  * fc_opened_find_outer finds the encrypted entry there, unchanged and not hidden. */

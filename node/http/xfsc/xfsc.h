@@ -43,7 +43,7 @@ FC_MUST_USE enum fc_err fc_xfsc_asset_load(struct fc_replica *replica,
                                            const struct fc_entry *entry, bool read,
                                            struct fc_buf *hold, struct fc_xfsc_asset *out);
 /* Entries whose own id that is, in all feeds, the one of `first` before the others (NULL:
- * nobody's), and those by precedence (node/control/rpc/precedence.h). */
+ * nobody's), and those by precedence (store/derived/changelog/precedence.h). */
 FC_MUST_USE enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
                                       const struct fc_hash *first, fc_asset_found *each, void *ctx);
 /* In the same order, of a feed the newest first, those whose documents are about it, and which have

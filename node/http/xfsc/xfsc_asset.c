@@ -14,10 +14,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/rpc/precedence.h"
 #include "node/http/xfsc/xfsc.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
+#include "store/derived/changelog/precedence.h"
 #include "store/index/postings/observer.h"
 #include "store/util/list.h"
 

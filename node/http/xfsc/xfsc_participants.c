@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/rpc/precedence.h"
 #include "node/http/interop/interop_publish.h"
 #include "node/http/xfsc/xfsc.h"
+#include "store/derived/changelog/precedence.h"
 #include "store/search/run/query.h"
 
 enum {

@@ -7,9 +7,9 @@
 
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/offers.h"
-#include "node/control/rpc/precedence.h"
 #include "node/os/clock.h"
 #include "node/state/restricted/private_views.h"
+#include "store/derived/changelog/precedence.h"
 #include "store/derived/rules/verdict.h"
 
 /* How long a running node spends updating views before it answers FC_E_AGAIN. */

@@ -4,8 +4,8 @@
  *
  * The order depends on certificates alone, so nobody can move ahead by publishing. Exports use the
  * same rule (node/formats/dcat_ap/precedence.h). */
-#ifndef FC_NODE_CONTROL_RPC_PRECEDENCE_H
-#define FC_NODE_CONTROL_RPC_PRECEDENCE_H
+#ifndef FC_STORE_DERIVED_CHANGELOG_PRECEDENCE_H
+#define FC_STORE_DERIVED_CHANGELOG_PRECEDENCE_H
 
 #include "store/core/replica/replica.h"
 

@@ -1,4 +1,4 @@
-#include "node/control/rpc/precedence.h"
+#include "store/derived/changelog/precedence.h"
 
 #include <stdlib.h>
 
