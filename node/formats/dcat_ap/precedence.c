@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/derived/changelog/precedence.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 #include "store/util/url.h"
@@ -72,18 +73,20 @@ static const struct fc_dcat_member *find_member(const struct fc_dcat_members *me
     return NULL;
 }
 
+static struct fc_precedence precedence_of(const struct fc_dcat_members *members,
+                                          const struct fc_hash *id, const char *iri)
+{
+    const struct fc_dcat_member *member = find_member(members, id);
+    if (!member)
+        return (struct fc_precedence){.participant = *id};
+    return fc_precedence_of_member(id, fc_span_str(member->url), member->since_ms,
+                                   fc_span_str(iri));
+}
+
 bool fc_dcat_members_before(const struct fc_dcat_members *members, const char *iri,
                             const struct fc_hash *a, const struct fc_hash *b)
 {
-    const struct fc_dcat_member *first = find_member(members, a), *second = find_member(members, b);
-    if (!first && !second)
-        return fc_hash_cmp(a, b) < 0;
-    if (!first || !second)
-        return first != NULL; /* a known participant comes first */
-
-    bool first_owns = fc_url_domain_contains(fc_span_str(first->url), fc_span_str(iri));
-    bool second_owns = fc_url_domain_contains(fc_span_str(second->url), fc_span_str(iri));
-    if (first_owns != second_owns)
-        return first_owns;
-    return by_age(first, second) < 0;
+    const struct fc_precedence first = precedence_of(members, a, iri);
+    const struct fc_precedence second = precedence_of(members, b, iri);
+    return fc_precedence_compare(&first, &second) < 0;
 }

@@ -1,7 +1,6 @@
-/* Decides whose statements count when several participants describe one IRI. The owner of the IRI
- * comes first: the participant whose certified URL has the IRI in its domain. Next comes the
- * participant that was admitted earliest. The list of participants is built only from certificates,
- * so published content cannot change this order. */
+/* The participants as an export knows them, and whose statements count when several describe one
+ * IRI (store/derived/changelog/precedence.h). The list is built only from certificates, so
+ * published content cannot change that order. */
 #ifndef FC_NODE_FORMATS_DCAT_AP_PRECEDENCE_H
 #define FC_NODE_FORMATS_DCAT_AP_PRECEDENCE_H
 

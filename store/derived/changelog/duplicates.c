@@ -88,19 +88,26 @@ enum fc_err fc_duplicate_log_change(struct fc_activity_log *log, const struct fc
     return fc_duplicate_put(log, &next);
 }
 
+enum fc_err fc_duplicate_forget(struct fc_activity_log *log, const struct fc_activity *activity)
+{
+    const struct fc_activity_key key = row_key(activity);
+    const enum fc_err err =
+        fc_kv_del(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
 /* The duplicate `successor` replaces the entry `gone` in the main log. It therefore loses its row
  * here, and the deletion of `gone` is logged here. */
 enum fc_err fc_duplicate_promote(struct fc_activity_log *log, const struct fc_activity *gone,
                                  const struct fc_activity *successor)
 {
-    const struct fc_activity_key key = row_key(successor);
     struct fc_activity deletion = *gone;
     deletion.kind = FC_ACTIVITY_DELETE;
     deletion.time_us = log->mark.last_us = fc_activity_next_us(log);
-    enum fc_err err = fc_kv_del(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
-    if (err == FC_OK || err == FC_E_MISSING)
-        return fc_duplicate_put(log, &deletion);
-    return err;
+    const enum fc_err err = fc_duplicate_forget(log, successor);
+    if (err != FC_OK)
+        return err;
+    return fc_duplicate_put(log, &deletion);
 }
 
 /* Advances `*participant` to the next one that has a 'D' row for the key. Returns FC_E_MISSING at

@@ -160,6 +160,10 @@ FC_MUST_USE enum fc_err fc_duplicate_log_change(struct fc_activity_log *log,
 FC_MUST_USE enum fc_err fc_duplicate_put(struct fc_activity_log *log,
                                          const struct fc_activity *activity);
 
+/* Removes an entry from the log of duplicates, if it is there. */
+FC_MUST_USE enum fc_err fc_duplicate_forget(struct fc_activity_log *log,
+                                            const struct fc_activity *activity);
+
 /* Records that the duplicate `successor` now represents a key instead of the entry `gone`. Adds the
  * deletion of `gone` to the log of duplicates, and removes `successor` from that log. */
 FC_MUST_USE enum fc_err fc_duplicate_promote(struct fc_activity_log *log,

@@ -5,19 +5,24 @@
 #include "store/util/list.h"
 #include "store/util/url.h"
 
+struct fc_precedence fc_precedence_of_member(const struct fc_hash *participant, struct fc_span url,
+                                             uint64_t since_ms, struct fc_span id)
+{
+    return (struct fc_precedence){.participant = *participant,
+                                  .member = true,
+                                  .owner = fc_url_domain_contains(url, id) ||
+                                           (id.len > 0 && fc_span_eq(url, id)),
+                                  .since_ms = since_ms};
+}
+
 struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span id)
 {
-    struct fc_precedence precedence = {.participant = *participant};
     struct fc_participant holder;
-    if (fc_ledger_participant(ledger, participant, &holder) == FC_OK && !holder.revocation) {
-        const struct fc_certificate *certificate = &holder.certificate->certificate;
-        precedence.member = true;
-        precedence.owner = fc_url_domain_contains(certificate->url, id) ||
-                           (id.len > 0 && fc_span_eq(certificate->url, id));
-        precedence.since_ms = certificate->not_before_ms;
-    }
-    return precedence;
+    if (fc_ledger_participant(ledger, participant, &holder) != FC_OK || holder.revocation)
+        return (struct fc_precedence){.participant = *participant};
+    const struct fc_certificate *certificate = &holder.certificate->certificate;
+    return fc_precedence_of_member(participant, certificate->url, certificate->not_before_ms, id);
 }
 
 int fc_precedence_compare(const struct fc_precedence *a, const struct fc_precedence *b)

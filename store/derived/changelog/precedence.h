@@ -2,8 +2,8 @@
  * id's domain come first, and revoked participants come last. Among equals, the one whose
  * certificate starts earlier comes first.
  *
- * The order depends on certificates alone, so nobody can move ahead by publishing. Exports use the
- * same rule (node/formats/dcat_ap/precedence.h). */
+ * The order depends on certificates alone, so nobody can move ahead by publishing. Lookups, exports
+ * and the changelog all use it. */
 #ifndef FC_STORE_DERIVED_CHANGELOG_PRECEDENCE_H
 #define FC_STORE_DERIVED_CHANGELOG_PRECEDENCE_H
 
@@ -16,6 +16,9 @@ struct fc_precedence {
     uint64_t since_ms; /* start of its certificate */
 };
 
+/* For a participant that is not revoked, whose certificate has this URL and start. */
+struct fc_precedence fc_precedence_of_member(const struct fc_hash *participant, struct fc_span url,
+                                             uint64_t since_ms, struct fc_span id);
 struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span id);
 

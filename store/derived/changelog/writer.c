@@ -4,11 +4,12 @@
  * - It follows the arrivals, the replica's log of accepted records, and reads each changed feed
  *   from the version that it read last.
  * - A review checks all feeds, for changes that had no arrival.
- * - A sweep checks all logged keys, for entries that disappeared without a deletion.
+ * - A sweep checks all logged keys, for entries that disappeared without a deletion, and for
+ *   duplicates that have gained precedence.
  *
- * The log has one activity per key. If several participants publish a key, the first one's entry
- * represents it, the key is marked as shared, and the other entries are duplicates (duplicates.c).
- * When that entry goes, a duplicate succeeds it, and clients see an update.
+ * The log has one activity per key. If several participants publish a key, the entry with
+ * precedence (precedence.h) represents it, the key is marked as shared, and the other entries are
+ * duplicates (duplicates.c). When another entry comes to represent the key, clients see an update.
  *
  * A "part" in this file is an entry that holds a piece of a large main entry
  * (store/core/record/part.h). internal.h lists the rows, such as 'w' and 'k'. */
@@ -20,6 +21,7 @@
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/derived/changelog/internal.h"
+#include "store/derived/changelog/precedence.h"
 #include "store/kv/core/scan.h"
 
 enum {
@@ -80,9 +82,9 @@ struct successor {
     struct fc_activity_last *next;
 };
 
-/* Called for each participant that has an entry with the key. At the first other participant whose
- * entry is shown, turns `successor->next` into an update to that entry, and stops the iteration
- * with FC_E_AGAIN. */
+/* Called for each participant that has an entry with the key, in order of precedence. At the first
+ * other participant whose entry is shown, turns `successor->next` into an update to that entry, and
+ * stops the iteration with FC_E_AGAIN. */
 static enum fc_err find_successor(void *ctx, const struct fc_hash *participant,
                                   const struct fc_entry *entry)
 {
@@ -106,15 +108,27 @@ static enum fc_err log_removal(struct writer *writer, const struct fc_activity_l
     next.activity.kind = FC_ACTIVITY_DELETE;
     enum fc_err err = FC_OK;
     if (before->shared)
-        err = fc_replica_holders(writer->log.replica, &before->activity.key_hash, find_successor,
-                                 &successor);
+        err = fc_precedence_holders(writer->log.replica, &before->activity.key_hash, find_successor,
+                                    &successor);
     /* If there is a successor, find_successor has turned the deletion into an update. */
     next.shared = next.activity.kind != FC_ACTIVITY_DELETE;
     if (next.shared)
         err = fc_duplicate_promote(&writer->log, &before->activity, &next.activity);
+    else if (err == FC_OK && before->shared)
+        err = fc_duplicate_forget(&writer->log, &before->activity);
     if (err == FC_OK || err == FC_E_AGAIN)
         return fc_activity_append(&writer->log, &next, before);
     return err;
+}
+
+/* Whether `participant`'s entry has precedence over the one in the key's last activity. */
+static bool precedes(const struct writer *writer, const struct fc_hash *participant,
+                     const struct fc_activity *last)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(writer->log.replica);
+    const struct fc_precedence duplicate = fc_precedence_of(ledger, participant, last->key);
+    const struct fc_precedence holder = fc_precedence_of(ledger, &last->participant, last->key);
+    return fc_precedence_compare(&duplicate, &holder) < 0;
 }
 
 /* Logs a visible entry as created or updated. `before` is the key's last activity, or NULL. */
@@ -128,14 +142,23 @@ static enum fc_err log_shown(struct writer *writer, const struct fc_hash *partic
                                                  .key = entry->key}};
     if (!before || before->activity.kind == FC_ACTIVITY_DELETE)
         return fc_activity_append(&writer->log, &next, before);
-    /* The first publisher of a key keeps representing it, so that nobody can hide another's entry.
-     */
-    if (!fc_hash_eq(&before->activity.participant, participant))
-        return before->shared ? FC_OK : fc_activity_set_shared(&writer->log, before);
-    if (before->activity.version == entry->version)
-        return FC_OK;
+
     next.activity.kind = FC_ACTIVITY_UPDATE;
-    next.shared = before->shared;
+    if (fc_hash_eq(&before->activity.participant, participant)) {
+        if (before->activity.version == entry->version)
+            return FC_OK;
+        next.shared = before->shared;
+        return fc_activity_append(&writer->log, &next, before);
+    }
+    if (!precedes(writer, participant, &before->activity))
+        return before->shared ? FC_OK : fc_activity_set_shared(&writer->log, before);
+
+    /* The entry that is replaced has not changed, so it becomes a duplicate with its old time. The
+     * new one keeps its row among the duplicates, which tells subscribers that it was added. */
+    next.shared = true;
+    const enum fc_err err = fc_duplicate_put(&writer->log, &before->activity);
+    if (err != FC_OK)
+        return err;
     return fc_activity_append(&writer->log, &next, before);
 }
 
@@ -468,6 +491,19 @@ static enum fc_err continue_feed(struct writer *writer)
 
 /* -- finding work ------------------------------------------------------------------------------ */
 
+/* A new certificate can change the precedence of the participant's entries. If any are logged, a
+ * sweep compares all duplicates again. */
+static enum fc_err process_certificate(struct writer *writer, const struct fc_hash *participant)
+{
+    struct feed_progress feed_progress;
+    const enum fc_err err = load_progress(writer, participant, &feed_progress);
+    if (err == FC_OK)
+        schedule_sweep(writer);
+    else if (err != FC_E_MISSING)
+        return err;
+    return start_feed(writer, participant);
+}
+
 /* Starts the work that a newly arrived record calls for. */
 static enum fc_err process_record(struct writer *writer, const struct fc_arrival *arrival)
 {
@@ -489,7 +525,7 @@ static enum fc_err process_record(struct writer *writer, const struct fc_arrival
     case FC_RECORD_CERTIFICATE:
         if (fc_record_parse(arrival->record, &record) == FC_OK &&
             fc_certificate_parse(&record, &certificate) == FC_OK)
-            return start_feed(writer, &certificate.participant);
+            return process_certificate(writer, &certificate.participant);
         return FC_OK;
     case FC_RECORD_CHARTER:
     case FC_RECORD_CARRY:

@@ -6,6 +6,7 @@
 
 #include "store/core/replica/arrival_tags.h"
 #include "store/derived/changelog/activity_query.h"
+#include "store/derived/changelog/activity_tail.h"
 #include "store/derived/changelog/internal.h"
 #include "store/derived/changelog/received.h"
 #include "store/derived/changelog/writer.h"
@@ -238,12 +239,21 @@ static void test_deletions_end(void **state)
     assert_int_equal(seconds, year_us / 1000000);
 }
 
-/* Whoever was first speaks for a key; when he takes his entry away, the other one does. */
+/* Admits `other` after `acme`, and with a domain of its own. */
+static void admit_other(struct fc_test_case *test)
+{
+    test->other.certificate.url = fc_span_str("https://other.example/");
+    test->other.certificate.not_before_ms++;
+    fc_test_certify(&test->other, &test->fed);
+    fc_test_admit(&test->a, &test->fed, &test->other);
+}
+
+/* The earlier member speaks for a key; when it takes its entry away, the other one does. */
 static void test_one_key_of_two(void **state)
 {
     struct fc_test_case *test = *state;
     struct fc_changelog_position place = {0};
-    fc_test_admit(&test->a, &test->fed, &test->other);
+    admit_other(test);
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     follow(&test->a, &place, start_us);
     struct log *before = read_log(&test->a);
@@ -282,7 +292,7 @@ static void test_by_participant(void **state)
 {
     struct fc_test_case *test = *state;
     struct fc_changelog_position place = {0};
-    fc_test_admit(&test->a, &test->fed, &test->other);
+    admit_other(test);
     fc_test_publish_one(&test->a, &test->acme, "urn:one", "{\"a\":1}");
     fc_test_publish_one(&test->a, &test->acme, "urn:two", "{\"a\":1}");
     follow(&test->a, &place, start_us);
@@ -297,6 +307,53 @@ static void test_by_participant(void **state)
     expect_of(&test->a, &test->other, 1, "~urn:one");
     follow(&test->a, &place, start_us + 366ull * 24 * 3600 * 1000000);
     expect_of(&test->a, &test->acme, 0, NULL);
+}
+
+static void test_owner_replaces_a_copy(void **state)
+{
+    static const char key[] = "https://other.example/e";
+    struct fc_test_case *test = *state;
+    struct fc_changelog_position place = {0};
+    struct log *tail = calloc(1, sizeof *tail);
+    admit_other(test);
+    fc_test_publish_one(&test->a, &test->acme, key, "{\"a\":1}");
+    follow(&test->a, &place, start_us);
+    fc_test_publish_one(&test->a, &test->other, key, "{\"a\":2}");
+    follow(&test->a, &place, start_us + 1000);
+    fc_test_publish_one(&test->a, &test->acme, key, "{\"a\":3}");
+    follow(&test->a, &place, start_us + 2000);
+    expect_of(&test->a, &test->other, 1, "~https://other.example/e");
+    expect_of(&test->a, &test->acme, 0, NULL);
+
+    /* Subscribers hear of the owner's new entry, of its taking over, and of the copy's change. */
+    assert_ok(fc_activity_tail(test->a.replica, start_us + 999, note, tail));
+    assert_int_equal(tail->count, 3);
+    assert_string_equal(tail->lines[0].text, "+https://other.example/e");
+    assert_string_equal(tail->lines[2].text, "~https://other.example/e");
+    free(tail);
+
+    erase(&test->a, &test->acme, key);
+    erase(&test->a, &test->other, key);
+    follow(&test->a, &place, start_us + 3000);
+    EXPECT(&test->a, "-https://other.example/e");
+}
+
+static void test_certificate_changes_the_holder(void **state)
+{
+    static const char key[] = "https://new.example/e";
+    struct fc_test_case *test = *state;
+    struct fc_changelog_position place = {0};
+    admit_other(test);
+    fc_test_publish_one(&test->a, &test->other, key, "{\"a\":1}");
+    fc_test_publish_one(&test->a, &test->acme, key, "{\"a\":2}");
+    follow(&test->a, &place, start_us);
+    expect_of(&test->a, &test->acme, 1, NULL);
+    test->other.certificate.url = fc_span_str("https://new.example/");
+    test->other.certificate.g++;
+    fc_test_certify(&test->other, &test->fed);
+    fc_test_admit(&test->a, &test->fed, &test->other);
+    follow(&test->a, &place, start_us + 1000);
+    expect_of(&test->a, &test->other, 1, "~https://new.example/e");
 }
 
 static void test_log_without_index_gets_one(void **state)
@@ -552,6 +609,8 @@ int main(void)
         BOTH(test_deletions_end),
         BOTH(test_one_key_of_two),
         BOTH(test_by_participant),
+        BOTH(test_owner_replaces_a_copy),
+        BOTH(test_certificate_changes_the_holder),
         BOTH(test_log_without_index_gets_one),
         BOTH(test_caught_up_whole),
         BOTH(test_caught_up_by_changes),
