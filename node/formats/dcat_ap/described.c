@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "node/formats/dcat_ap/details.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/strict.h"
 #include "store/util/hash_map.h"
@@ -17,7 +18,7 @@ struct iri_digest {
  * with the same publisher in every entry. */
 struct source {
     uint64_t feed;     /* the start of the describing participant's id, or RESERVED */
-    uint64_t checksum; /* checksum of its latest description */
+    uint64_t checksum; /* of its latest description; 0 if it has only linked the node */
 };
 
 /* Stands in for the feed of a node that nobody may describe. */
@@ -27,6 +28,7 @@ struct fc_dcat_described {
     const struct fc_dcat_others *others;
     bool once;                /* only one entry may describe each node, even within a feed */
     struct fc_hash_map nodes; /* struct iri_digest -> struct source */
+    uint64_t blanks;          /* how many details have become blank nodes */
 };
 
 static struct source *find_source(const struct fc_dcat_described *described,
@@ -133,22 +135,30 @@ static enum fc_err find_holder(const struct fc_dcat_others *others, const char *
     return err;
 }
 
-/* Sets `*is_foreign` if only another participant may describe the node: the holder of the entry
- * with this key, or, if there is none, the participant whose certificate has this URL. */
-static enum fc_err check_foreign(const struct fc_dcat_described *described, const char *iri,
-                                 const struct fc_hash *participant, bool *is_foreign)
+/* Who may describe a node, as one participant sees it. */
+enum authority {
+    OWN,
+    FOREIGN,        /* another participant's entry or URL, or a node that another described first */
+    FOREIGN_DOMAIN, /* in another participant's domain, which need not describe it anywhere */
+};
+
+/* Applies the rules of described.h, except the last one. */
+static enum fc_err find_authority(const struct fc_dcat_others *others, const char *iri,
+                                  const struct fc_hash *participant, enum authority *authority)
 {
-    const struct fc_dcat_others *others = described->others;
-    const struct fc_dcat_member *member =
-        others->members ? fc_dcat_members_find_by_url(others->members, iri) : NULL;
     struct fc_hash holder = {{0}};
-    *is_foreign = false;
-    enum fc_err err = find_holder(others, iri, &holder);
-    if (err == FC_OK)
-        *is_foreign = !fc_hash_eq(&holder, participant);
-    else if (err == FC_E_MISSING)
-        *is_foreign = member && !fc_hash_eq(&member->id, participant);
-    return err == FC_E_MISSING ? FC_OK : err;
+    const enum fc_err err = find_holder(others, iri, &holder);
+    *authority = err == FC_OK && !fc_hash_eq(&holder, participant) ? FOREIGN : OWN;
+    if (err != FC_E_MISSING)
+        return err;
+    if (!others->members)
+        return FC_OK;
+    const struct fc_dcat_member *member = fc_dcat_members_find_by_url(others->members, iri);
+    if (member && !fc_hash_eq(&member->id, participant))
+        *authority = FOREIGN;
+    else if (fc_dcat_members_is_foreign(others->members, iri, participant))
+        *authority = FOREIGN_DOMAIN;
+    return FC_OK;
 }
 
 /* Memoises the checksums of a graph's nodes, since many paths may lead to one blank node. */
@@ -188,30 +198,84 @@ static uint64_t checksum_node(struct checksums *checksums, const struct fc_rdf *
     return total;
 }
 
-/* Decides whether the graph's description of a node is exported, and records it if so. */
-static enum fc_err accept_description(struct fc_dcat_described *described, const struct fc_rdf *rdf,
-                                      fc_rdf_id id, const struct fc_hash *participant,
-                                      struct checksums *checksums, bool *accepted)
+/* The decisions about one graph. The arrays have an item for each term. */
+struct decisions {
+    struct fc_dcat_described *described;
+    struct fc_rdf *rdf;
+    const struct fc_hash *participant;
+    struct checksums checksums;
+    uint8_t *details;  /* enum fc_dcat_detail */
+    bool *is_dropped;  /* its statements are left out */
+    bool *turns_blank; /* it is replaced by a blank node */
+    bool any_dropped, any_blank;
+};
+
+/* Decides what becomes of a node that has an IRI, and records it if it is exported under that. */
+static enum fc_err decide_node(struct decisions *decisions, fc_rdf_id id, enum authority *authority)
 {
     enum { DEPTH = 4 };
-    struct fc_span iri = fc_rdf_term(rdf, id).text;
-    struct iri_digest digest = digest_iri("", iri);
-    struct source source = {.feed = fc_get_be64(participant->b),
-                            .checksum = checksum_node(checksums, rdf, id, DEPTH)};
+    struct fc_dcat_described *described = decisions->described;
+    const struct fc_span iri = fc_rdf_term(decisions->rdf, id).text;
+    const struct iri_digest digest = digest_iri("", iri);
+    const struct source source = {
+        .feed = fc_get_be64(decisions->participant->b),
+        .checksum = checksum_node(&decisions->checksums, decisions->rdf, id, DEPTH)};
     const struct source *earlier = find_source(described, digest);
-    bool is_foreign = false;
-    *accepted = false;
-    if (checksums->err != FC_OK)
-        return checksums->err;
-    /* Only the same feed may add to a description, and only with different statements. */
-    if (earlier &&
-        (described->once || earlier->checksum == source.checksum || earlier->feed != source.feed))
-        return FC_OK;
-    enum fc_err err = check_foreign(described, (const char *)iri.data, participant, &is_foreign);
-    if (err != FC_OK || is_foreign)
+    enum fc_err err = decisions->checksums.err;
+    *authority = OWN;
+    if (err != FC_OK)
         return err;
-    *accepted = true;
-    return record_source(described, digest, source);
+
+    if (earlier && earlier->feed == source.feed) {
+        /* A feed may add to its description, but only with different statements. */
+        const bool repeats = source.checksum == 0 || source.checksum == earlier->checksum ||
+                             (described->once && earlier->checksum != 0);
+        if (!repeats)
+            return record_source(described, digest, source);
+        decisions->is_dropped[id] = decisions->any_dropped = true;
+        return FC_OK;
+    }
+    /* Looking up the holder is slow. Of a node that is taken, it matters only for a shared detail.
+     */
+    const enum fc_dcat_detail detail = decisions->details[id];
+    const struct fc_dcat_members *members = described->others->members;
+    const char *text = (const char *)iri.data;
+    if (!earlier || (detail == FC_DCAT_SHARED_DETAIL && members &&
+                     fc_dcat_members_is_foreign(members, text, decisions->participant)))
+        err = find_authority(described->others, text, decisions->participant, authority);
+    if (err != FC_OK)
+        return err;
+    if (*authority == OWN && !earlier)
+        return record_source(described, digest, source);
+
+    if (*authority == OWN)
+        *authority = FOREIGN;
+    if (detail == FC_DCAT_FILE || detail == FC_DCAT_FILE_DETAIL ||
+        (detail == FC_DCAT_SHARED_DETAIL && *authority == FOREIGN_DOMAIN))
+        decisions->turns_blank[id] = decisions->any_blank = true;
+    else
+        decisions->is_dropped[id] = decisions->any_dropped = true;
+    return FC_OK;
+}
+
+/* Decides on each IRI that is a subject or a file. The main node comes first: if it is another
+ * participant's, `*is_copy` is set, and the entry must not claim any of that one's nodes. */
+static enum fc_err decide_nodes(struct decisions *decisions, struct fc_span key, bool *is_copy)
+{
+    const struct fc_rdf *rdf = decisions->rdf;
+    const fc_rdf_id main = fc_rdf_find(rdf, &(struct fc_rdf_term){.kind = FC_RDF_IRI, .text = key});
+    enum authority authority = OWN;
+    enum fc_err err = main == FC_RDF_NONE ? FC_OK : decide_node(decisions, main, &authority);
+    *is_copy = authority != OWN;
+    for (fc_rdf_id id = 0; id < fc_rdf_term_count(rdf) && err == FC_OK && !*is_copy; id++) {
+        size_t count;
+        if (id == main || fc_rdf_kind(rdf, id) != FC_RDF_IRI)
+            continue;
+        fc_rdf_of(rdf, id, &count);
+        if (count > 0 || decisions->details[id] == FC_DCAT_FILE)
+            err = decide_node(decisions, id, &authority);
+    }
+    return err;
 }
 
 struct filter {
@@ -241,43 +305,61 @@ static void keep_referenced_blanks(const struct filter *filter, const struct fc_
     }
 }
 
-/* Removes from `rdf` the descriptions that must not be exported, together with the blank nodes that
- * only those descriptions refer to. The remaining nodes are recorded as described. */
-enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct fc_rdf *rdf,
-                                   const struct fc_hash *participant)
+/* Removes the statements of the dropped nodes, together with the blank nodes that only they refer
+ * to. `is_dropped` covers the first `decided` terms. */
+static enum fc_err drop_nodes(struct fc_rdf *rdf, const bool *is_dropped, fc_rdf_id decided)
 {
-    size_t count, rejected = 0;
+    size_t count;
     const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     struct filter filter = {rdf, malloc(fc_rdf_term_count(rdf) + 1)};
     if (!filter.is_kept)
         return FC_E_NOMEM;
+    for (fc_rdf_id i = 0; i < fc_rdf_term_count(rdf); i++)
+        filter.is_kept[i] = i >= decided || !is_dropped[i];
 
     /* A blank node that is referred to is kept only if one of its referrers is. */
-    for (fc_rdf_id i = 0; i < fc_rdf_term_count(rdf); i++)
-        filter.is_kept[i] = 1;
     for (size_t i = 0; i < count; i++)
         if (fc_rdf_term(rdf, triples[i].o).kind == FC_RDF_BLANK)
             filter.is_kept[triples[i].o] = 0;
-
-    /* Decide once for each subject that is an IRI. */
-    struct checksums checksums = {0};
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        bool accepted;
-        if ((i > 0 && triples[i].s == triples[i - 1].s) ||
-            fc_rdf_term(rdf, triples[i].s).kind != FC_RDF_IRI)
-            continue;
-        err = accept_description(described, rdf, triples[i].s, participant, &checksums, &accepted);
-        filter.is_kept[triples[i].s] = accepted;
-        if (!accepted)
-            rejected++;
-    }
-    fc_hash_map_finish(&checksums.known);
-
-    if (err == FC_OK && rejected > 0) {
-        keep_referenced_blanks(&filter, triples, count);
-        fc_rdf_filter(rdf, is_kept, &filter);
-    }
+    keep_referenced_blanks(&filter, triples, count);
+    fc_rdf_filter(rdf, is_kept, &filter);
     free(filter.is_kept);
+    return FC_OK;
+}
+
+static bool keep_nothing(void *ctx, const struct fc_rdf_triple *triple)
+{
+    (void)ctx;
+    (void)triple;
+    return false;
+}
+
+enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct fc_rdf *rdf,
+                                   struct fc_span key, const struct fc_hash *participant)
+{
+    const fc_rdf_id terms = fc_rdf_term_count(rdf);
+    struct decisions decisions = {.described = described,
+                                  .rdf = rdf,
+                                  .participant = participant,
+                                  .details = calloc((size_t)terms + 1, sizeof(uint8_t)),
+                                  .is_dropped = calloc((size_t)terms + 1, sizeof(bool)),
+                                  .turns_blank = calloc((size_t)terms + 1, sizeof(bool))};
+    bool is_copy = false;
+    enum fc_err err = FC_E_NOMEM;
+    if (decisions.details && decisions.is_dropped && decisions.turns_blank) {
+        fc_dcat_details_find(rdf, decisions.details);
+        err = decide_nodes(&decisions, key, &is_copy);
+    }
+    if (err == FC_OK && is_copy)
+        fc_rdf_filter(rdf, keep_nothing, NULL);
+    if (err == FC_OK && !is_copy && decisions.any_blank)
+        err = fc_dcat_details_make_blank(rdf, decisions.turns_blank, &described->blanks);
+    if (err == FC_OK && !is_copy && decisions.any_dropped)
+        err = drop_nodes(rdf, decisions.is_dropped, terms);
+
+    fc_hash_map_finish(&decisions.checksums.known);
+    free(decisions.turns_blank);
+    free(decisions.is_dropped);
+    free(decisions.details);
     return err;
 }

@@ -5,7 +5,11 @@
  * - If the IRI is an entry's key, that is its "holder". Of several participants with an entry under
  *   that key, the holder is the one with precedence (precedence.h).
  * - If the IRI is a participant's URL, it is that participant.
- * - For any other IRI, it is the first participant to describe it.
+ * - If the IRI is in the domain of a participant's certificate, it is that participant.
+ * - For any other IRI, it is the first participant to describe it, or to link it as a file.
+ *
+ * What others say about the node is left out. But an entry must not show another participant's
+ * file in place of its own, so such details become blank nodes (details.h).
  *
  * Statements about one node in several entries of the same feed are merged. */
 #ifndef FC_NODE_FORMATS_DCAT_AP_DESCRIBED_H
@@ -51,11 +55,12 @@ FC_MUST_USE enum fc_err fc_dcat_described_first(struct fc_dcat_described *descri
 /* Whether the node has been described. */
 bool fc_dcat_described_has(const struct fc_dcat_described *described, const char *iri);
 
-/* Filters a participant's sorted graph: removes the statements that it has no authority over or
- * that were already exported, and records the remaining nodes as described. Returns the store's
+/* Filters a participant's sorted graph, whose main node is `key`: removes the statements that it
+ * has no authority over or that were already exported, and records the remaining nodes as
+ * described. If the main node is another participant's, nothing remains. Returns the store's
  * errors, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_described_take(struct fc_dcat_described *described,
-                                               struct fc_rdf *rdf,
+                                               struct fc_rdf *rdf, struct fc_span key,
                                                const struct fc_hash *participant);
 
 #endif

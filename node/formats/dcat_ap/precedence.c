@@ -1,5 +1,6 @@
 #include "node/formats/dcat_ap/precedence.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +9,29 @@
 #include "store/util/sorted.h"
 #include "store/util/url.h"
 
+enum { HOST_BYTES = 256 };
+
+/* Copies a host in lower case. Of one that is longer than DNS allows, it copies the end. */
+static struct fc_span fold_host(struct fc_span host, uint8_t out[HOST_BYTES])
+{
+    const size_t len = host.len < HOST_BYTES ? host.len : HOST_BYTES;
+    for (size_t i = 0; i < len; i++)
+        out[i] = (uint8_t)tolower(host.data[host.len - len + i]);
+    return fc_span(out, len);
+}
+
+static enum fc_err add_domain(struct fc_dcat_members *members,
+                              const struct fc_certificate *certificate)
+{
+    uint8_t folded[HOST_BYTES];
+    const struct fc_span domain =
+        fold_host(fc_host_without_www(fc_url_host(certificate->url)), folded);
+    if (domain.len == 0 || fc_hash_map_get(&members->domains, domain))
+        return FC_OK;
+    return fc_hash_map_add(&members->domains, domain, &certificate->participant,
+                           sizeof certificate->participant);
+}
+
 void fc_dcat_members_finish(struct fc_dcat_members *members)
 {
     for (size_t i = 0; i < members->count; i++) {
@@ -15,6 +39,7 @@ void fc_dcat_members_finish(struct fc_dcat_members *members)
         free(members->list[i].url);
     }
     free(members->list);
+    fc_hash_map_finish(&members->domains);
     *members = (struct fc_dcat_members){0};
 }
 
@@ -34,7 +59,7 @@ enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
     }
     members->list[members->count++] = member;
     members->sorted = false;
-    return FC_OK;
+    return add_domain(members, certificate);
 }
 
 static int by_age(const struct fc_dcat_member *a, const struct fc_dcat_member *b)
@@ -71,6 +96,22 @@ static const struct fc_dcat_member *find_member(const struct fc_dcat_members *me
         if (fc_hash_eq(&members->list[i].id, id))
             return &members->list[i];
     return NULL;
+}
+
+bool fc_dcat_members_is_foreign(const struct fc_dcat_members *members, const char *iri,
+                                const struct fc_hash *participant)
+{
+    uint8_t folded[HOST_BYTES];
+    const struct fc_hash *owner = NULL;
+    /* An export asks this of every node, so it looks up the host and its parent domains instead of
+     * trying each member. */
+    struct fc_span host = fold_host(fc_url_host(fc_span_str(iri)), folded);
+    for (; host.len > 0 && !owner; fc_span_take(&host, '.'))
+        owner = fc_hash_map_get(&members->domains, host);
+    if (!owner || fc_hash_eq(owner, participant))
+        return false;
+    const struct fc_dcat_member *member = find_member(members, participant);
+    return !member || !fc_url_domain_contains(fc_span_str(member->url), fc_span_str(iri));
 }
 
 static struct fc_precedence precedence_of(const struct fc_dcat_members *members,

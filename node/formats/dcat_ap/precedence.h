@@ -5,6 +5,7 @@
 #define FC_NODE_FORMATS_DCAT_AP_PRECEDENCE_H
 
 #include "store/core/record/record.h"
+#include "store/util/hash_map.h"
 
 struct fc_dcat_member {
     struct fc_hash id;
@@ -16,7 +17,8 @@ struct fc_dcat_member {
 struct fc_dcat_members {
     struct fc_dcat_member *list;
     size_t count;
-    bool sorted; /* by URL */
+    bool sorted;                /* by URL */
+    struct fc_hash_map domains; /* a domain in lower case -> the id of a member that has it */
 };
 
 void fc_dcat_members_finish(struct fc_dcat_members *members);
@@ -29,6 +31,10 @@ FC_MUST_USE enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
  * if necessary. The result is valid until a member is added. */
 const struct fc_dcat_member *fc_dcat_members_find_by_url(struct fc_dcat_members *members,
                                                          const char *iri);
+
+/* Whether an IRI is in the domain of another member, and not in that of `participant`. */
+bool fc_dcat_members_is_foreign(const struct fc_dcat_members *members, const char *iri,
+                                const struct fc_hash *participant);
 
 /* Whether `a`'s description of an IRI takes precedence over `b`'s. */
 bool fc_dcat_members_before(const struct fc_dcat_members *members, const char *iri,

@@ -225,7 +225,7 @@ static enum fc_err add_agent(struct agent_adder *adder, const char *iri)
     if (err == FC_OK) {
         fc_rdf_sort(agent);
         /* Drop the statements that this participant has no authority to make. */
-        err = fc_dcat_described_take(adder->described, agent, &participant);
+        err = fc_dcat_described_take(adder->described, agent, fc_span_str(iri), &participant);
     }
 
     /* Merge what remains into the entry's graph. */

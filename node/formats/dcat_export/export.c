@@ -365,7 +365,8 @@ enum fc_err fc_dcat_export_settle(struct fc_dcat_export *dcat, const struct fc_d
         return FC_OK;
     catalog->contexts.publisher = entry->participant;
     piece->number = dcat->graphs++;
-    enum fc_err err = fc_dcat_described_take(dcat->described, piece->rdf, &entry->participant);
+    enum fc_err err =
+        fc_dcat_described_take(dcat->described, piece->rdf, entry->key, &entry->participant);
     if (err == FC_OK)
         err = fc_dcat_agents_add(piece->rdf, dcat->described, &catalog->others, &catalog->contexts);
     if (err == FC_OK)

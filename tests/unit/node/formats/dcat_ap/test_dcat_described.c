@@ -130,6 +130,16 @@ static void each_node_once_by_its_own(void **state)
         {RIVAL, "<urn:a%5B1%5D> p:a 1 . <urn:a%5B1]> p:a 1 . <urn:b[1]> p:a 1 .", 0},
         {CITY, "<urn:a[1]> p:a 1 . <urn:b%5B1%5D> p:a 1 . <urn:c%5B> p:a 1 .", 3},
         {RIVAL, "<urn:c[> p:a 2 .", 0},
+        /* A domain is its member's, whoever comes first. A publisher there keeps its name. */
+        {RIVAL,
+         "<urn:d> dct:license <https://x.CITY.example/l> . <https://x.CITY.example/l> p:a 1 .", 1},
+        {CITY, "<https://x.CITY.example/l> p:a 2 .", 1},
+        {RIVAL, "<urn:e> dct:publisher <https://city.example/p> . <https://city.example/p> p:a 1 .",
+         2},
+        {RIVAL, "<https://notcity.example/p> p:a 1 .", 1},
+        /* Nothing of a copy goes out. */
+        {CITY, "<urn:key> p:a 1 .", 1},
+        {RIVAL, "<urn:key> p:a <urn:f> . <urn:f> p:a 1 .", 0},
     };
     struct fc_dcat_members members = {0};
     struct fc_dcat_described *described;
@@ -141,7 +151,9 @@ static void each_node_once_by_its_own(void **state)
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         size_t count;
         struct fc_rdf *rdf = read_turtle(rows[i].says);
-        assert_int_equal(fc_dcat_described_take(described, rdf, &ids[rows[i].who]), FC_OK);
+        assert_int_equal(
+            fc_dcat_described_take(described, rdf, fc_span_str("urn:key"), &ids[rows[i].who]),
+            FC_OK);
         fc_rdf_all(rdf, &count);
         if (count != rows[i].goes)
             fail_msg("%s: %zu statements go out", rows[i].says, count);
@@ -205,7 +217,8 @@ static void a_looped_node_is_described_once(void **state)
             assert_int_equal(fc_rdf_add(rdf, &blank, &property, &blank), FC_OK);
         }
         fc_rdf_sort(rdf);
-        assert_int_equal(fc_dcat_described_take(described, rdf, &ids[CITY]), FC_OK);
+        assert_int_equal(fc_dcat_described_take(described, rdf, fc_span_str(set), &ids[CITY]),
+                         FC_OK);
         fc_rdf_all(rdf, &count);
         assert_int_equal(count, round == 0 ? LOOPS + 1 : 0);
         fc_rdf_destroy(rdf);
