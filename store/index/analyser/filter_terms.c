@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "store/model/description/datasets/openness.h"
 #include "store/model/document/text.h"
 #include "store/util/pack.h"
 
@@ -76,34 +77,13 @@ static void add_described_values(struct fc_analyser *analyser, enum fc_facet fac
     }
 }
 
-/* Whether some distribution that is a file, not a service, has no licence. A licence of the entry
- * itself (`own_licenses`) covers all its files. */
-static bool has_unlicensed_file(const struct fc_description *about)
-{
-    if (about->own_licenses.count > 0)
-        return false;
-    for (uint32_t i = 0; i < about->distribution_count; i++)
-        if (!about->distributions[i].service && about->distributions[i].licenses.count == 0)
-            return true;
-    return false;
-}
-
-/* A file without any licence is not open, whatever the other files are. */
 static void add_openness(struct fc_analyser *analyser, const struct fc_description *about)
 {
-    if (about->licenses.count == 0)
-        return;
-    uint32_t open_count = 0;
-    for (uint32_t i = 0; i < about->licenses.count; i++)
-        if (about->licenses.items[i].code && about->licenses.items[i].code->open)
-            open_count++;
-
-    const char *value = "no";
-    if (open_count == about->licenses.count && !has_unlicensed_file(about))
-        value = "yes";
-    else if (open_count > 0)
-        value = "partly";
-    fc_terms_add_value(analyser, FC_FACET_OPEN, fc_span_str(value));
+    static const char *const values[] = {
+        [FC_OPENNESS_CLOSED] = "no", [FC_OPENNESS_PARTLY] = "partly", [FC_OPENNESS_OPEN] = "yes"};
+    const enum fc_openness openness = fc_openness_of(about);
+    if (openness != FC_OPENNESS_UNKNOWN)
+        fc_terms_add_value(analyser, FC_FACET_OPEN, fc_span_str(values[openness]));
 }
 
 /* Lets facet counts find a provider's name without reading documents that have none. */
