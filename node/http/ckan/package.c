@@ -8,6 +8,7 @@
 #include "node/http/ckan/id.h"
 #include "store/derived/offers/lookup.h"
 #include "store/index/analyser/analyser.h"
+#include "store/model/description/datasets/openness.h"
 #include "store/model/document/text.h"
 #include "store/util/date.h"
 #include "store/util/hash_table.h"
@@ -38,12 +39,13 @@ static const char *code_or_name(const struct fc_desc_value *value, const char *l
 }
 
 /* CKAN has one licence per package. Returns the first licence that the dataset itself states, or
- * else the licence of its files if they name just one. Otherwise returns NULL. */
+ * else the one licence that all its files have. Otherwise returns NULL. */
 static const struct fc_desc_value *license_of(const struct fc_description *about)
 {
     if (about->own_licenses.count > 0)
         return about->own_licenses.items;
-    return about->licenses.count == 1 ? about->licenses.items : NULL;
+    const bool is_shared = about->licenses.count == 1 && !fc_openness_has_unlicensed_file(about);
+    return is_shared ? about->licenses.items : NULL;
 }
 
 /* Returns the date of issue in Unix milliseconds, or 0 if there is none from 1970 on. */
@@ -401,7 +403,7 @@ static void write_remaining_fields(struct writer *writer, const struct fc_ckan_o
     for (size_t i = 0; i < sizeof always_null / sizeof always_null[0]; i++)
         fc_json_null(json, always_null[i]);
     fc_json_bool(json, "private", false);
-    fc_json_bool(json, "isopen", license && license->code && license->code->open);
+    fc_json_bool(json, "isopen", fc_openness_of(writer->about) == FC_OPENNESS_OPEN);
     write_license(writer, license);
 
     fc_json_object(json, "organization");

@@ -122,6 +122,18 @@ shape='.extras.spatial | fromjson | [.type, .coordinates]'
 [ "$(buoys 'MULTIPOLYGON(((170 1,180 1,180 2,170 1)),((-180 1,-170 1,-170 2,-180 1)))' "$shape")" = \
     '["MultiPolygon",[[[[170,1],[180,1],[180,2],[170,2],[170,1]]],[[[-180,1],[-170,1],[-170,2],[-180,2],[-180,1]]]]]' ]
 
+# A package is open only if all of it is, and has its files' licence only if every file has it.
+licensed() { # MEMBERS FILES
+    echo '{"@id":"urn:soil","@type":"dcat:Dataset","dct:title":"Soil",'"$1"'"dcat:distribution":['"$2"']}' |
+        fc solo publish - >/dev/null 2>&1
+    newest '.result.packages[0] | "\(.title) \(.license_id) \(.isopen)"'
+}
+sample='{"dcat:accessURL":"https://port.example/sample","dct:license":"CC0-1.0"}'
+[ "$(licensed '' "$sample")" = "Soil CC0-1.0 true" ]
+[ "$(licensed '' "$sample,$low")" = "Soil null false" ]
+[ "$(licensed '"dct:license":"CC0-1.0",' "$low")" = "Soil CC0-1.0 true" ]
+[ "$(licensed '"dct:license":"CC0-1.0",' "${sample/CC0-1.0/CC-BY-NC-4.0}")" = "Soil CC0-1.0 false" ]
+
 # A harvester that exceeds the rate limit is slowed down. One without access is told so.
 stop other
 sed -i 's/^  private: rule/  private: true/; s/rate_per_second: .*/rate_per_second: 3/' \
