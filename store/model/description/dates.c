@@ -13,11 +13,13 @@ static size_t digits_at(const char *text)
 }
 
 /* Converts "31.03.2026", "31/03/2026" or "2026/3/31"; returns NULL for other forms. If the year is
- * last, the day is taken to come first, unless the middle number is too large for a month. */
+ * last, the day comes first in a date with dots. Other separators are used with both orders, so
+ * "06/05/2024" is not converted. */
 static const char *from_numbers(struct fc_describer *describer, const char *text)
 {
     unsigned numbers[3];
     const bool year_first = digits_at(text) == 4;
+    const bool has_dots = text[digits_at(text)] == '.';
     size_t len = 0;
     for (size_t i = 0; i < 3; i++) {
         if (i > 0) {
@@ -45,7 +47,8 @@ static const char *from_numbers(struct fc_describer *describer, const char *text
         month = numbers[0];
         day = numbers[1];
     }
-    if (!fc_date_valid(year, month, day))
+    const bool is_ambiguous = !year_first && !has_dots && day <= 12 && day != month;
+    if (is_ambiguous || !fc_date_valid(year, month, day))
         return NULL;
     return fc_desc_printf(describer, "%04u-%02u-%02u", year, month, day);
 }
