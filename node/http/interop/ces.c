@@ -13,6 +13,7 @@
 #include "store/core/record/restricted.h"
 #include "store/core/replica/arrival_tags.h"
 #include "store/core/replica/news.h"
+#include "store/model/description/compose/one_offer.h"
 #include "store/search/read/key_order.h"
 #include "store/search/run/identifiers.h"
 #include "store/search/run/query.h"
@@ -495,6 +496,9 @@ static void publish(struct fc_http_call *call, struct fc_replica *replica, struc
     enum fc_err err = fc_documents_single(fc_buf_span(&event->content), &hold, &content, &fault);
     if (err == FC_OK) {
         err = fc_document_read(content, &document, &fault);
+    }
+    if (err == FC_OK) {
+        err = fc_one_offer_check(NULL, content, &document, &fault);
     }
     if (err != FC_OK) {
         fc_http_fail(call, 400, fc_err_name(err), "Invalid document in the event: %s.",

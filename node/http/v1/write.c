@@ -16,6 +16,7 @@
 #include "node/http/v1/label_losses.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
+#include "store/model/description/compose/one_offer.h"
 #include "store/util/ascii.h"
 #include "store/util/pack.h"
 
@@ -235,6 +236,9 @@ static void put_document(struct fc_http_call *call, const struct target *target,
     struct fc_op op = {.kind = FC_OP_PUT, .size = bytes.len, .status = FC_STATUS_ACTIVE};
     if (err == FC_OK) {
         err = fc_document_identify(bytes, &document, &fault);
+    }
+    if (err == FC_OK) {
+        err = fc_one_offer_check(NULL, bytes, &document, &fault);
     }
     if (err != FC_OK) {
         refuse_document(call, err, &fault);

@@ -8,6 +8,7 @@
 #include "node/formats/input/documents.h"
 #include "node/http/syntax/text.h"
 #include "node/http/xfsc/xfsc.h"
+#include "store/model/description/compose/one_offer.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
 
@@ -118,6 +119,8 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
         err = fc_document_read(*content, document, &error);
         if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry)
             err = read_keyless(*content, document, err);
+        else if (err == FC_OK && is_entry)
+            err = fc_one_offer_check(NULL, *content, document, &error);
     }
 
     if (err != FC_OK && err != FC_E_NOMEM && is_of_other_type(type, body)) {

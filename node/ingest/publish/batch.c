@@ -11,6 +11,7 @@
 #include "store/core/record/part.h"
 #include "store/core/record/record.h"
 #include "store/model/description/cache.h"
+#include "store/model/description/compose/one_offer.h"
 #include "store/model/description/description.h"
 #include "store/util/hash_map.h"
 #include "store/util/text.h"
@@ -349,7 +350,7 @@ enum fc_err fc_batch_add_unread(struct fc_batch *batch, const struct fc_entry *e
     return err;
 }
 
-/* A document is described only for the sake of its warnings, which are notes. */
+/* A document is described here only for the sake of its warnings, which are notes. */
 static bool shows_warnings(const struct fc_batch *batch)
 {
     return batch->config.publisher && batch->config.publisher->reporter.wants_notes;
@@ -363,9 +364,12 @@ static enum fc_err read_and_add(struct fc_batch *batch, const char *place, struc
     enum fc_err err = shows_warnings(batch)
                           ? fc_document_check(&batch->names, bytes, &document, &fault)
                           : fc_document_identify(bytes, &document, &fault);
-    if (err == FC_E_NOMEM)
-        return err;
+    if (err == FC_OK && !as) /* an exported offer was in a feed already */
+        err = fc_one_offer_check(&batch->names, bytes, &document, &fault);
     if (err != FC_OK) {
+        fc_document_finish(&document);
+        if (err == FC_E_NOMEM)
+            return err;
         document_fault(batch, place, err, &fault);
         return FC_OK;
     }

@@ -388,6 +388,19 @@ class Writes(unittest.TestCase):
                 self.assertEqual(answer.headers["Fedcat-Note"],
                                  "ignored parameters: format, a%0D%0Ab")
 
+    def test_several_offers_in_one_document(self):
+        """They are refused, unless a signature prevents splitting the document."""
+        entry, before = self.prepare("public", credential), version()
+        offers = [{"id": f"{KEY}/{it}", "type": "gx:ServiceOffering", "gx:name": it} for it in "ab"]
+        entry.document["credentialSubject"] = offers
+        for name in ROUTES:
+            if ROUTES[name].body in (document, event):
+                status, text = self.send(name, entry, "", OWNER)
+                self.assertEqual((status, "several offers" in text), (400, True), (name, text))
+        self.assertEqual(version(), before)
+        signed = entry.document | {"proof": {"type": "JsonWebSignature2020"}}
+        self.assertEqual(request("POST", f"{FEED}/entries", signed, OWNER)[0], 200)
+
     def test_a_restricted_source_keeps_its_address_from_a_mere_publisher(self):
         """Also in the errors of its harvest."""
         url = serve(self, lambda _: (404, {}, "")).url + "/secret-product"

@@ -66,12 +66,19 @@ END
 finds 'trace place:Germany' trace
 shows urn:x:trace '^formats .*ASAM OSI'
 
-# A document is one entry, so further offers in it are reported, unless they belong to the first.
+# A document is one entry, so further offers in it are refused, unless they belong to the first.
 service() { echo "{\"@id\":\"urn:x:$1\",\"@type\":\"Service\",\"name\":\"$1\"${2:-}}"; }
 schema='"@context":"https://schema.org"'
-publishes <<<"{$schema,\"@graph\":[$(service one),$(service two)]}"
-warns 'it describes several offers'
-publishes <<<"{\"@id\":\"urn:x:both\",\"credentialSubject\":[$(service one ",$schema"),$(service two ",$schema")]}"
+both="\"@id\":\"urn:x:both\",\"credentialSubject\":[$(service one ",$schema"),$(service two ",$schema")]"
+echo "{$schema,\"@graph\":[$(service one),$(service two)]}" >graph.json
+echo "{$both}" >both.json
+for arguments in graph.json "graph.json --quiet" both.json; do
+    read -ra words <<<"$arguments"
+    if fc solo publish "${words[@]}" >out 2>err; then fail "$arguments: an offer is lost"; fi
+    warns 'it describes several offers.*publish each'
+done
+# A signed document cannot be split.
+publishes <<<"{$both,\"proof\":{\"type\":\"JsonWebSignature2020\"}}"
 warns 'it describes several offers'
 publishes <<END
 {$schema,"@graph":[$(service one ',"isRelatedTo":{"@id":"urn:x:two"}'),$(service two)]}

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "store/core/record/part.h"
+#include "store/model/description/compose/one_offer.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 #include "store/util/sorted.h"
@@ -127,10 +128,7 @@ static void warn_of_further_offers(struct fc_describer *describer)
             &describer->nodes[i] == describer->subject)
             mark_related(describer, &describer->nodes[i]);
     if (count_unmarked_offers(describer) > 0)
-        fc_desc_add_string(describer, &describer->warnings,
-                           "it describes several offers, but an entry lists only one; publish "
-                           "each as a document with its own \"@id\", or use fedcat import for "
-                           "datasets");
+        fc_desc_add_string(describer, &describer->warnings, FC_ONE_OFFER_WARNING);
 }
 
 /* Whether a name contains "license" or "licence", and is not about attribution. */
