@@ -572,23 +572,28 @@ static void post_lift(struct fc_http_call *call)
 
 enum { GOVERNOR = FC_HTTP_GOVERNOR | FC_HTTP_IF_REVIEW, SIGNING = GOVERNOR | FC_HTTP_SECRET_BODY };
 
+static const char *const key_only[] = {"key", NULL};
+static const char *const freeze_parameters[] = {"key", "last_valid", NULL};
+static const char *const identity_parameters[] = {"key", "number", "domain", "did", NULL};
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/account/review", get_review, 0, GOVERNOR},
     {FC_HTTP_GET, "/v1/account/review/rules/{hash}", get_trial, 0, GOVERNOR},
-    {FC_HTTP_POST, "/v1/account/review/{hash}/sign", post_sign, BODY_BYTES, SIGNING},
-    {FC_HTTP_POST, "/v1/account/review/{hash}/decline", post_decline, BODY_BYTES, SIGNING},
+    {FC_HTTP_POST, "/v1/account/review/{hash}/sign", post_sign, BODY_BYTES, SIGNING, key_only},
+    {FC_HTTP_POST, "/v1/account/review/{hash}/decline", post_decline, BODY_BYTES, SIGNING,
+     key_only},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/freeze", post_freeze, BODY_BYTES,
-     SIGNING},
+     SIGNING, freeze_parameters},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/unfreeze", post_unfreeze,
-     BODY_BYTES, SIGNING},
+     BODY_BYTES, SIGNING, key_only},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/remove", post_remove, BODY_BYTES,
-     SIGNING},
+     SIGNING, key_only},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/identity", post_identity,
-     BODY_BYTES, SIGNING},
+     BODY_BYTES, SIGNING, identity_parameters},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/entries/{key}/takedown",
-     post_takedown, BODY_BYTES, SIGNING},
+     post_takedown, BODY_BYTES, SIGNING, key_only},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/entries/{key}/lift", post_lift,
-     BODY_BYTES, SIGNING},
+     BODY_BYTES, SIGNING, key_only},
 };
 
 const struct fc_http_group fc_api_v1_review = {"review", routes, sizeof routes / sizeof routes[0]};

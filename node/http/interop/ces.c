@@ -579,12 +579,15 @@ static void post(struct fc_http_call *call)
     fc_json_free(value);
 }
 
+static const char *const post_parameters[] = {"participant", "strict", "for", "public", NULL};
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/credentials-events", list_v1, 0, 0},
-    {FC_HTTP_POST, "/credentials-events", post, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
+    {FC_HTTP_POST, "/credentials-events", post, BODY_BYTES_MAX, FC_HTTP_PUBLISHER, post_parameters},
     {FC_HTTP_GET, "/credentials-events/{id}", get_v1, 0, 0},
     {FC_HTTP_GET, "/v2/credentials-events", list_v2, 0, 0},
-    {FC_HTTP_POST, "/v2/credentials-events", post, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
+    {FC_HTTP_POST, "/v2/credentials-events", post, BODY_BYTES_MAX, FC_HTTP_PUBLISHER,
+     post_parameters},
     {FC_HTTP_GET, "/v2/credentials-events/{id}", get_v2, 0, 0},
 };
 const struct fc_http_group fc_ces_group = {"ces", routes, sizeof routes / sizeof routes[0]};

@@ -10,7 +10,11 @@ enum {
     ROW_BODY_BYTES = 4096,
 };
 
-/* The columns are method, path, handler, largest body and flags. */
+static const char *const sheet_parameters[] = {"language", "dates", "decimal", "force",
+                                               "plan",     "for",   "public",  NULL};
+static const char *const source_parameters[] = {"for", "public", NULL};
+
+/* The columns are method, path, handler, largest body, flags and query parameters. */
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/account/forms", fc_offers_get_forms, 0, PROVIDER},
     {FC_HTTP_GET, "/v1/account/form", fc_offers_get_form, 0, PROVIDER},
@@ -28,13 +32,13 @@ static const struct fc_http_route routes[] = {
      PROVIDER},
     {FC_HTTP_GET, "/v1/account/participants/{participant}/sheet", fc_offers_get_sheet, 0, PROVIDER},
     {FC_HTTP_POST, "/v1/account/participants/{participant}/sheet/preview", fc_offers_preview_sheet,
-     FC_OFFERS_SHEET_BYTES_MAX, PREVIEW},
+     FC_OFFERS_SHEET_BYTES_MAX, PREVIEW, sheet_parameters},
     {FC_HTTP_POST, "/v1/account/participants/{participant}/sheet", fc_offers_publish_sheet,
-     FC_OFFERS_SHEET_BYTES_MAX, PROVIDER},
+     FC_OFFERS_SHEET_BYTES_MAX, PROVIDER, sheet_parameters},
     {FC_HTTP_GET, "/v1/account/participants/{participant}/sources", fc_offers_get_sources, 0,
      PROVIDER},
     {FC_HTTP_POST, "/v1/account/participants/{participant}/sources", fc_offers_add_source,
-     SOURCE_BODY_BYTES, PROVIDER},
+     SOURCE_BODY_BYTES, PROVIDER, source_parameters},
     {FC_HTTP_GET, "/v1/account/participants/{participant}/sources/{name}", fc_offers_get_source, 0,
      PROVIDER},
     {FC_HTTP_GET, "/v1/account/participants/{participant}/sources/{name}/violations",

@@ -59,6 +59,9 @@ struct fc_http_route {
     fc_http_handler *handle;
     size_t body_bytes_max; /* 0: takes none. A larger one is answered 413 */
     unsigned flags;        /* one enum fc_http_access, and any of the flags after it */
+    /* The query parameters of a route that writes, ending with NULL; or NULL for none. The
+     * server refuses all others. GET routes and those for FC_HTTP_READER check their own. */
+    const char *const *parameters;
 };
 struct fc_http_group {
     const char *name;

@@ -104,8 +104,6 @@ struct fc_http_call {
     size_t param_count;
     struct fc_pattern_param fields[FC_HTTP_FIELDS_MAX]; /* of the query, both decoded */
     size_t field_count;
-    /* On a route that writes, `is_read` points to the marks of the fields that were asked for. */
-    bool *is_read, field_marks[FC_HTTP_FIELDS_MAX];
     struct fc_api_audience audience;
     struct fc_identity identity;
     bool awaits_keys; /* the access check is repeated once the identity provider's keys are here */

@@ -451,25 +451,6 @@ void fc_http_prepend_note(struct fc_http_call *call, struct fc_span text)
     fc_buf_finish(&note);
 }
 
-/* Names the parameters that had no effect on a change. */
-static void note_ignored(struct fc_http_call *call)
-{
-    struct fc_buf note = {0};
-    if (!call->is_read || call->status >= 300)
-        return;
-    for (size_t i = 0; i < call->field_count; i++) {
-        const struct fc_span name = call->fields[i].name;
-        if (!call->is_read[i] && name.len > 0) {
-            fc_buf_text(&note, note.len > 0 ? ", " : "ignored parameters: ");
-            fc_percent_encode(fc_span(name.data, fc_utf8_fit(name, FC_HTTP_QUOTED_NAME_BYTES)),
-                              &note);
-        }
-    }
-    if (note.len > 0 && !note.failed)
-        fc_http_prepend_note(call, fc_buf_span(&note));
-    fc_buf_finish(&note);
-}
-
 /* Puts a line before a JSON error, so that a client that ignores the status fails to parse it. */
 static void make_error_plain(struct fc_http_call *call)
 {
@@ -496,7 +477,6 @@ void fc_http_reply_finish(struct fc_http_call *call)
     enum fc_coding coding = FC_CODING_NONE;
     char text[sizeof call->tag + 8] = "";
     bool reading = call->method == FC_HTTP_GET && call->status == 200;
-    note_ignored(call);
     make_error_plain(call);
     if (call->route && (call->route->flags & FC_HTTP_VIEWS)) {
         /* Also of a public answer, which no cache may give to a reader. */

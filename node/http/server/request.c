@@ -40,9 +40,6 @@ bool fc_http_query_at(const struct fc_http_call *call, const char *name, size_t 
         if (!fc_span_eq(call->fields[i].name, fc_span_str(name)))
             continue;
         if (index == 0) {
-            /* On routes that write, the response lists the parameters that were never read. */
-            if (call->is_read)
-                call->is_read[i] = true;
             *value = call->fields[i].value;
             return true;
         }

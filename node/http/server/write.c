@@ -90,9 +90,8 @@ static const char *read_group(struct fc_http_call *call, struct fc_api_audience 
 
 /* Answers 400 and returns true if any parameter looks like a mistake for "for".
  *
- * A publisher's "public=false" is skipped. It does no harm in a deletion or in an edit of a
- * restricted offer, and the kind of change is not known yet. fc_http_refuse_public_false checks it
- * later. */
+ * A publisher's "public=false" is skipped. It does no harm in an edit of a restricted offer, and
+ * the kind of change is not known yet. fc_http_refuse_public_false checks it later. */
 static bool refuse_mistakes(struct fc_http_call *call)
 {
     for (size_t i = 0; i < call->field_count; i++) {
@@ -109,38 +108,39 @@ static bool refuse_mistakes(struct fc_http_call *call)
     return false;
 }
 
-void fc_http_check_write_query(struct fc_http_call *call)
+/* Reads `call->audience`. Returns false if it has answered the call. */
+static bool read_audience(struct fc_http_call *call)
 {
     struct fc_api_audience *audience = &call->audience;
     struct fc_span value;
-    if ((!is_write_with_access(call, FC_HTTP_PUBLISHER) &&
-         !is_write_with_access(call, FC_HTTP_SIGNED_BODY)) ||
-        call->outcome != FC_HTTP_NOTHING)
-        return;
-
     if (fc_http_query(call, "public", &value))
         (void)fc_http_parse_bool(value, &audience->is_public); /* an error is reported below */
     const char *problem = read_group(call, audience);
     if (problem) {
         fc_http_fail(call, 400, "QUERY", "%s", problem);
-        return;
+        return false;
     }
-    /* If a group is named, the offer is restricted anyway, so look-alike parameters do no harm. */
-    if ((!audience->group[0] && refuse_mistakes(call)) ||
-        !fc_http_query_bool(call, "public", &audience->is_public))
-        return;
+    /* If a group is named, a look-alike parameter is merely unknown. */
+    return (audience->group[0] || !refuse_mistakes(call)) &&
+           fc_http_query_bool(call, "public", &audience->is_public);
+}
 
-    /* Setting `is_read` makes fc_http_query mark each parameter that the handler reads. The
-     * response names the unmarked ones as ignored, including a "for" that had no effect. */
-    call->is_read = call->field_marks;
+void fc_http_check_write_query(struct fc_http_call *call)
+{
+    static const char *const none[] = {NULL};
+    if (call->outcome != FC_HTTP_NOTHING || call->method == FC_HTTP_GET ||
+        is_write_with_access(call, FC_HTTP_READER))
+        return;
+    const bool has_audience = is_write_with_access(call, FC_HTTP_PUBLISHER) ||
+                              is_write_with_access(call, FC_HTTP_SIGNED_BODY);
+    if (has_audience && !read_audience(call))
+        return;
+    /* An unknown parameter, such as "dry_run=true", may have been meant to limit the change. */
+    (void)fc_http_query_only(call, call->route->parameters ? call->route->parameters : none);
 }
 
 const struct fc_api_audience *fc_http_audience(struct fc_http_call *call)
 {
-    struct fc_span value;
-    /* Mark both parameters as read. */
-    (void)fc_http_query(call, "for", &value);
-    (void)fc_http_query(call, "public", &value);
     return &call->audience;
 }
 

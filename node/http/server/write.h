@@ -41,8 +41,8 @@ bool fc_http_refuse_public_false(struct fc_http_call *call);
  * request names no audience. The other members are filled in from the request. */
 void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_then *then);
 
-/* Reads and checks the audience. The server calls this before the handler; it may answer the call
- * with 400. */
+/* Reads and checks the audience, and refuses parameters that the route does not list. The server
+ * calls this before the handler; it may answer the call with 400. */
 void fc_http_check_write_query(struct fc_http_call *call);
 
 #endif

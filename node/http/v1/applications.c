@@ -185,11 +185,15 @@ static void post_draft(struct fc_http_call *call)
     }
 }
 
+static const char *const application_parameters[] = {"forwarded", "received", "generation",
+                                                     "by", "signature", NULL};
+static const char *const draft_parameters[] = {"forwarded", NULL};
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/applications", post_application, FC_APPLICATION_BYTES_MAX,
-     FC_HTTP_SIGNED_BODY},
+     FC_HTTP_SIGNED_BODY, application_parameters},
     {FC_HTTP_POST, "/v1/charter/drafts", post_draft, FC_CHARTER_DRAFT_BYTES_MAX,
-     FC_HTTP_SIGNED_BODY},
+     FC_HTTP_SIGNED_BODY, draft_parameters},
 };
 const struct fc_http_group fc_api_v1_applications = {"applications", routes,
                                                      sizeof routes / sizeof routes[0]};

@@ -422,13 +422,15 @@ static void post_record(struct fc_http_call *call)
     fc_buf_finish(&arguments);
 }
 
+static const char *const put_parameters[] = {"strict", "for", "public", NULL};
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/participants/{participant}/entries", post_entry, FC_CONTENT_BYTES_MAX,
-     FC_HTTP_PUBLISHER},
+     FC_HTTP_PUBLISHER, put_parameters},
     {FC_HTTP_POST, "/v1/participants/{participant}/groups/{group}/entries", post_entry,
-     FC_CONTENT_BYTES_MAX, FC_HTTP_PUBLISHER},
+     FC_CONTENT_BYTES_MAX, FC_HTTP_PUBLISHER, put_parameters},
     {FC_HTTP_PUT, "/v1/participants/{participant}/entries/{key}", replace_entry,
-     FC_CONTENT_BYTES_MAX, FC_HTTP_PUBLISHER},
+     FC_CONTENT_BYTES_MAX, FC_HTTP_PUBLISHER, put_parameters},
     {FC_HTTP_DELETE, "/v1/participants/{participant}/entries/{key}", delete_entry, 0,
      FC_HTTP_PUBLISHER},
     {FC_HTTP_PUT, "/v1/participants/{participant}/entries/{key}/status", put_status, 1024,

@@ -166,27 +166,36 @@ static void xfsc_get(struct fc_http_call *call)
     fc_buf_finish(&holders.hold);
 }
 
+/* Of these parameters of writes, XFSC's own API has only changeComment. */
+static const char *const put_parameters[] = {"participant", "changeComment", "verifySchema",
+                                             "strict", "for", "public", NULL};
+static const char *const feed_only[] = {"participant", NULL};
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/xfsc/assets", fc_xfsc_list, 0, 0},
-    {FC_HTTP_POST, "/xfsc/assets", fc_xfsc_add, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
+    {FC_HTTP_POST, "/xfsc/assets", fc_xfsc_add, BODY_BYTES_MAX, FC_HTTP_PUBLISHER, put_parameters},
     {FC_HTTP_POST, "/xfsc/assets/validate", fc_xfsc_validate, QUERY_BYTES_MAX, FC_HTTP_NO_CHANGE},
-    {FC_HTTP_DELETE, "/xfsc/assets/by-id/{id*}", fc_xfsc_delete_by_id, 0, FC_HTTP_PUBLISHER},
+    {FC_HTTP_DELETE, "/xfsc/assets/by-id/{id*}", fc_xfsc_delete_by_id, 0, FC_HTTP_PUBLISHER,
+     feed_only},
     {FC_HTTP_GET, "/xfsc/assets/{id}/versions", fc_xfsc_versions, 0, 0},
     {FC_HTTP_POST, "/xfsc/assets/{id}/versions/{version}/revoke", fc_xfsc_revoke_version,
-     QUERY_BYTES_MAX, FC_HTTP_PUBLISHER},
+     QUERY_BYTES_MAX, FC_HTTP_PUBLISHER, feed_only},
     {FC_HTTP_GET, "/xfsc/assets/{id}/provenance", fc_xfsc_provenance, 0, 0},
     {FC_HTTP_POST, "/xfsc/assets/{hash}/revoke", fc_xfsc_revoke, QUERY_BYTES_MAX,
-     FC_HTTP_PUBLISHER},
-    {FC_HTTP_DELETE, "/xfsc/assets/{hash}", fc_xfsc_delete, 0, FC_HTTP_PUBLISHER},
+     FC_HTTP_PUBLISHER, feed_only},
+    {FC_HTTP_DELETE, "/xfsc/assets/{hash}", fc_xfsc_delete, 0, FC_HTTP_PUBLISHER, feed_only},
     {FC_HTTP_GET, "/xfsc/assets/{id*}", xfsc_get, 0, 0},
-    {FC_HTTP_PUT, "/xfsc/assets/{id*}", fc_xfsc_update, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
+    {FC_HTTP_PUT, "/xfsc/assets/{id*}", fc_xfsc_update, BODY_BYTES_MAX, FC_HTTP_PUBLISHER,
+     put_parameters},
     {FC_HTTP_GET, "/xfsc/participants", fc_xfsc_members, 0, 0},
-    {FC_HTTP_POST, "/xfsc/participants", fc_xfsc_join, BODY_BYTES_MAX, FC_HTTP_PUBLISHER},
+    {FC_HTTP_POST, "/xfsc/participants", fc_xfsc_join, BODY_BYTES_MAX, FC_HTTP_PUBLISHER,
+     put_parameters},
     {FC_HTTP_GET, "/xfsc/participants/{id}/users", fc_xfsc_users, 0, 0},
     {FC_HTTP_GET, "/xfsc/participants/{id*}", fc_xfsc_member, 0, 0},
     {FC_HTTP_PUT, "/xfsc/participants/{id*}", fc_xfsc_member_renew, BODY_BYTES_MAX,
-     FC_HTTP_PUBLISHER},
-    {FC_HTTP_DELETE, "/xfsc/participants/{id*}", fc_xfsc_member_withdraw, 0, FC_HTTP_PUBLISHER},
+     FC_HTTP_PUBLISHER, put_parameters},
+    {FC_HTTP_DELETE, "/xfsc/participants/{id*}", fc_xfsc_member_withdraw, 0, FC_HTTP_PUBLISHER,
+     feed_only},
     {FC_HTTP_GET, "/xfsc/schemas", fc_xfsc_schemas, 0, 0},
     {FC_HTTP_POST, "/xfsc/schemas", fc_xfsc_schema_change, BODY_BYTES_MAX, FC_HTTP_NO_CHANGE},
     {FC_HTTP_GET, "/xfsc/schemas/latest", fc_xfsc_schema_latest, 0, 0},

@@ -197,7 +197,7 @@ class Writes(unittest.TestCase):
         path = (route.path or path).format(
             participant=FIRM, group="partners", key=entry.key_hash, asset=entry.sha256, name="x",
             id=quote(entry.key, safe=""), version=known[0] == 200 and json.loads(known[1])["total"])
-        if "{participant}" not in name:
+        if "/v1/" not in name:
             query += f"&participant={FIRM}"
         body = route.body and route.body(entry)
         if name == SHEET:
@@ -308,7 +308,7 @@ class Writes(unittest.TestCase):
         self.assertEqual(version(), before)
 
     def test_values_that_ask_for_secrecy(self):
-        """No route publishes in the clear for them, and harmless values stop nothing."""
+        """No route publishes in the clear for them."""
         putting = [it for it in ROUTES if ROUTES[it].effect == "put" and "{group}" not in it]
         for name in putting:
             entry = self.prepare("public", dataset if name == SHEET else credential)
@@ -317,8 +317,6 @@ class Writes(unittest.TestCase):
                 status, text = self.send(name, entry, query, OWNER)
                 self.assertEqual((status, "for=GROUP" in text), (400, True), (name, query))
             self.assertEqual(version(), before)
-            status, text = self.send(name, entry, "visibility=public&private=false", OWNER)
-            self.assertLess(status, 300, (name, text))
         url = {"url": "http://127.0.0.1:1/"}
         for query, more in (("public=false", {}), ("", {"public": False}), ("", {"private": 1}),
                             ("", {"visibility": "private"})):
@@ -326,12 +324,11 @@ class Writes(unittest.TestCase):
             self.assertEqual((status, "for=GROUP" in text), (400, True), (query, more))
 
     def test_public_false_where_nothing_becomes_public(self):
-        """With a group, in an edit of a restricted offer, and in a deletion."""
+        """With a group, and in an edit of a restricted offer."""
         entry, path = self.prepare("new", credential), f"{FEED}/entries/{self.key_hash}"
         for method, target in (("POST", f"{FEED}/entries?for=partners&"), ("PUT", f"{path}?")):
             self.assertEqual(request(method, f"{target}public=0", entry.document, OWNER)[0], 200)
             self.assertEqual(self.outcome(), "partners")
-        self.assertEqual(request("DELETE", f"{path}?public=false", token=OWNER)[0], 200)
 
     def test_members_without_a_reading_key_are_counted(self):
         """Commands and routes tell the provider, until the member has a key."""
@@ -377,16 +374,21 @@ class Writes(unittest.TestCase):
         self.assertEqual(request("DELETE", path, token=PUBLISHER)[0], 403)
         self.assertEqual(version(), before)
 
-    def test_other_parameters_are_named(self):
-        """They keep working. A name cannot break out of the header."""
-        for path in (f"{FEED}/entries?strict=false", f"/xfsc/assets?participant={FIRM}"):
-            self.prepare("new", credential)
-            asked = urllib.request.Request(
-                f"{NODE.geturl().rstrip('/')}{path}&for=partners&format=x&a%0D%0Ab=1",
-                json.dumps(credential(KEY, "after")).encode(), {"Authorization": f"Bearer {OWNER}"})
-            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(asked) as answer:
-                self.assertEqual(answer.headers["Fedcat-Note"],
-                                 "ignored parameters: format, a%0D%0Ab")
+    def test_unknown_parameters_change_nothing(self):
+        """The refusal names the route's parameters, which include all that the API describes."""
+        entry, before = self.prepare("public", credential), version()
+        paths = get("/v1/openapi.json")["paths"]
+        for name in [*ROUTES, *INDIRECT]:
+            status, text = self.send(name, entry, "dry_run=true", OWNER)
+            self.assertEqual((status, "dry_run" in text), (400, True), (name, text))
+            method, path = name.split()
+            for parameter in paths[path][method.lower()].get("parameters", []):
+                if parameter["in"] == "query":
+                    self.assertRegex(text, rf"Supported parameters:.* {parameter['name']}[,.]")
+        for query in ("for=partners", "public=false"):
+            path = f"{FEED}/entries/{self.key_hash}?{query}"
+            self.assertEqual(request("DELETE", path, token=OWNER)[0], 400)
+        self.assertEqual(version(), before)
 
     def test_several_offers_in_one_document(self):
         """They are refused, unless a signature prevents splitting the document."""
