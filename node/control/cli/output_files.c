@@ -111,14 +111,6 @@ static struct fc_output_rule rule_for(const struct fc_cli *cli, unsigned mode)
                                    .kept = tell_kept};
 }
 
-enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
-                           const char *path, struct fc_span next)
-{
-    struct fc_output_rule rule = rule_for(cli, 0);
-    const enum fc_err err = judge_records(ledger, path, next, &rule.old);
-    return err == FC_OK ? fc_output_file_keep(path, rule) : err;
-}
-
 static enum fc_err open_file(const struct fc_ledger *ledger, const char *path, struct fc_span next,
                              struct fc_output_rule rule, struct fc_output_file *file)
 {

@@ -17,8 +17,4 @@ FC_MUST_USE enum fc_err fc_output_write(const struct fc_cli *cli, const struct f
 FC_MUST_USE enum fc_err fc_output_open(const struct fc_cli *cli, const char *path, unsigned mode,
                                        struct fc_output_file *file);
 
-/* Only makes the copy, for a caller that then writes `next` with fc_file_write. */
-FC_MUST_USE enum fc_err fc_output_keep(const struct fc_cli *cli, const struct fc_ledger *ledger,
-                                       const char *path, struct fc_span next);
-
 #endif

@@ -74,8 +74,8 @@ enum fc_exit fc_outcome_save(struct fc_cli *cli, const char *path, bool also_com
     }
     enum fc_err err = fc_buf_check(&bytes);
     if (err == FC_OK && *kept > 0 && backup_ledger)
-        err = fc_output_keep(cli, backup_ledger, path, fc_buf_span(&bytes));
-    if (err == FC_OK && *kept > 0)
+        err = fc_output_write(cli, backup_ledger, path, fc_buf_span(&bytes), 0644);
+    else if (err == FC_OK && *kept > 0)
         err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
     fc_buf_finish(&bytes);
     if (err == FC_OK)

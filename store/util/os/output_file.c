@@ -208,13 +208,6 @@ static enum fc_err unlink_if_any(const char *path)
     return unlink(path) == 0 || errno == ENOENT ? FC_OK : fc_file_error(errno);
 }
 
-enum fc_err fc_output_file_keep(const char *path, struct fc_output_rule rule)
-{
-    char real[PATH_MAX];
-    const enum fc_err err = follow_links(path, real);
-    return err == FC_OK ? keep_old(real, &rule, NULL) : err;
-}
-
 enum fc_err fc_output_file_remove(const char *path, struct fc_output_rule rule)
 {
     char real[PATH_MAX], mark_file[PATH_MAX];

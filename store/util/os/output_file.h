@@ -43,9 +43,6 @@ FC_MUST_USE enum fc_err fc_output_file_close(struct fc_output_file *file, bool i
 FC_MUST_USE enum fc_err fc_output_file_write(const char *path, struct fc_output_rule rule,
                                              struct fc_span bytes);
 
-/* Only makes the copy that the rule asks for. The caller then replaces the file by renaming. */
-FC_MUST_USE enum fc_err fc_output_file_keep(const char *path, struct fc_output_rule rule);
-
 /* Removes an outdated output, if there is one, under the same rule. */
 FC_MUST_USE enum fc_err fc_output_file_remove(const char *path, struct fc_output_rule rule);
 

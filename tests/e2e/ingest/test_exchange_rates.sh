@@ -108,7 +108,7 @@ is "franc euro dollar dinar" ranked currency:EUR
 
 # To go back to older rates, the operator deletes the newer ones.
 quietly delete urn:fedcat:list:rates
-eventually 30 fc hub source run rates --anew
+eventually 30 fc hub source run rates --anew --take-over
 is "dollar franc euro dinar" ranked currency:EUR
 decide rules mirror remove "Alpha SARL" --url "$url"
 is '"fedcat source run"' answer currency:EUR .note_meant
