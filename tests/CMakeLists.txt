@@ -193,7 +193,7 @@ fc_add_test(robustness COMMAND ${here}/robustness/run 1-4 --every-operation --jo
             ${robustness})
 fc_add_test(robustness_one_seed COMMAND ${here}/robustness/run 8106 --shrink 0 ${robustness}
             LABELS all always)
-foreach(name repeated_decision replaced_node)
+foreach(name early_repair repeated_decision replaced_node)
     fc_add_test(robustness_${name} COMMAND ${here}/robustness/regressions ${name} ${robustness}
                 LABELS all)
 endforeach()

@@ -248,7 +248,7 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
         break;
     case FC_EVENT_LOCAL:
         fc_arrivals_tell(core, NULL, NULL);
-        core->want_due = true;
+        fc_want_after_local_change(core);
         if (look_at_charter(core, false)) /* a pin leaves no arrival */
             core->membership_changed = true;
         break;

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/core/replica/damage.h"
+
 struct fc_want_request {
     bool used;
     uint64_t id;
@@ -18,6 +20,22 @@ void fc_want_soon(struct fc_core *core, const struct fc_session *from)
     core->want_failures = 0;
     core->want_at_us = core->now_us;
     core->want_from = from->key;
+}
+
+static uint64_t count_wanted(const struct fc_core *core)
+{
+    uint64_t missing = 0;
+    (void)!fc_replica_missing(core->config.replica, &missing); /* a request meets the error too */
+    return missing + fc_damaged_documents_count(core->config.replica);
+}
+
+void fc_want_after_local_change(struct fc_core *core)
+{
+    core->want_due = true;
+    if (core->want_failures > 0 && count_wanted(core) > core->wanted_in_vain) {
+        core->want_failures = 0;
+        core->want_at_us = core->now_us;
+    }
 }
 
 static bool is_open(const struct fc_session *session)
@@ -69,6 +87,7 @@ static void later(struct fc_core *core)
     uint32_t open = count_open(core), rounds = core->want_failures / (open ? open : 1);
     uint32_t doublings = rounds < FC_WANT_DOUBLINGS_MAX ? rounds : FC_WANT_DOUBLINGS_MAX;
     core->want_failures++;
+    core->wanted_in_vain = count_wanted(core);
     core->want_at_us =
         core->now_us + fc_rng_jitter(&core->rng, (uint64_t)FC_WANT_BACKOFF_US << doublings);
 }

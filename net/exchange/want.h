@@ -26,4 +26,8 @@ void fc_want_finish(struct fc_core *core);
 /* Schedules a request, because `from` has sent entries without their documents. */
 void fc_want_soon(struct fc_core *core, const struct fc_session *from);
 
+/* Schedules a request. A document that a repair has dropped does not wait for the pause after
+ * requests for others that nobody has. */
+void fc_want_after_local_change(struct fc_core *core);
+
 #endif

@@ -136,6 +136,7 @@ struct fc_core {
     bool want_due;
     uint32_t want_failures, want_turn; /* in a row; the open peer that was asked last */
     uint64_t want_at_us;
+    uint64_t wanted_in_vain; /* documents that were lacking when a request last failed */
     struct fc_key want_from; /* pushed the last delta with contents left out */
 
     struct fc_relayed *relayed;

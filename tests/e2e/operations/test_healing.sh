@@ -49,6 +49,20 @@ start hub
 expect_healed
 fc hub backup --keep 2 backups >out 2>&1 || fail "$(cat out)"
 
+echo "repair ends only once the document is back"
+damage
+start hub
+reaches old hub
+kill -STOP "${PID[old]}"
+expect 3 fc hub repair --yes --wait 1s >out 2>&1 </dev/null
+said "no peer has sent 1 of the damaged documents"
+kill -CONT "${PID[old]}"
+eventually 60 reader_gets 200
+damage
+fc hub repair --yes >out 2>&1 </dev/null || fail "$(cat out)"
+has hub large || fail "the document is not back: $(cat out)"
+start hub
+
 echo "a newcomer is not sent it"
 stop old
 damage

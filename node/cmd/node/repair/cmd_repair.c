@@ -61,6 +61,8 @@ static enum fc_exit repair_signing(struct fc_repair *repair)
         status = fc_repair_keep_keys(repair);
     if (status == FC_EXIT_OK)
         status = fc_repair_replace_keys(repair);
+    if (status == FC_EXIT_OK)
+        status = fc_repair_await_documents(repair);
     return status;
 }
 

@@ -228,8 +228,10 @@ enum fc_exit fc_repair_missing_store(struct fc_repair *repair)
 
 enum soundness { SOUND, DAMAGED, JOURNAL_DAMAGED, UNREADABLE };
 
-static enum fc_exit check_store(struct fc_cli *cli, enum soundness *out)
+static enum fc_exit check_store(struct fc_repair *repair, enum soundness *out)
 {
+    struct fc_cli *cli = repair->cli;
+    struct fc_message_status node;
     struct fc_lmdb_damage damage = {0};
     struct fc_client *client = NULL;
     struct fc_buf arguments = {0};
@@ -254,6 +256,8 @@ static enum fc_exit check_store(struct fc_cli *cli, enum soundness *out)
     } else {
         status = fc_client_fail(cli, client, err, "cannot check the database");
     }
+    if (*out == DAMAGED && fc_client_status(client, &node) == FC_OK)
+        repair->missing_before = node.missing;
     fc_client_close(client);
     return status;
 }
@@ -273,7 +277,7 @@ enum fc_exit fc_repair_damaged_store(struct fc_repair *repair)
 {
     struct fc_finding finding;
     enum soundness soundness = SOUND;
-    enum fc_exit status = check_store(repair->cli, &soundness);
+    enum fc_exit status = check_store(repair, &soundness);
     if (status != FC_EXIT_OK)
         return status;
     if (soundness == SOUND) {
@@ -299,6 +303,7 @@ enum fc_exit fc_repair_damaged_store(struct fc_repair *repair)
         const bool agrees = fc_repair_agrees(repair);
         status = agrees ? verify_and_repair(repair) : FC_EXIT_PARTLY;
         if (status != FC_EXIT_FAILED) {
+            repair->has_dropped_data = status == FC_EXIT_OK && soundness == DAMAGED;
             fc_finding_end(repair, &finding, status == FC_EXIT_OK);
             return status;
         }

@@ -21,6 +21,8 @@ struct fc_repair {
     bool is_nodeless;          /* the home publishes with `submit --to` */
     struct fc_catch_up node;   /* the node, if this command has started it, and its last survey */
     bool has_surveyed;
+    bool has_dropped_data;   /* damaged data, which peers must send again */
+    uint64_t missing_before; /* documents that the node lacked before that */
 };
 
 /* -- findings.c -------------------------------------------------------------------------------- */
@@ -92,6 +94,9 @@ enum fc_exit fc_repair_end_rollback(const struct fc_repair *repair, fc_version c
 
 /* Starts the node unless it runs, and waits for its signing gate. */
 enum fc_exit fc_repair_start_node(struct fc_repair *repair);
+
+/* Waits until peers have sent the documents that the repair of the database has dropped. */
+enum fc_exit fc_repair_await_documents(struct fc_repair *repair);
 enum fc_exit fc_repair_paused_signing(struct fc_repair *repair);
 enum fc_exit fc_repair_unfinished_catch_up(struct fc_repair *repair);
 

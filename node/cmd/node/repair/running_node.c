@@ -109,6 +109,53 @@ enum fc_exit fc_repair_start_node(struct fc_repair *repair)
     return status;
 }
 
+/* -- dropped documents ------------------------------------------------------------------------- */
+
+/* Returns once they are back, or none has arrived for the time of --wait. */
+static enum fc_err wait_for_documents(const struct fc_repair *repair, struct fc_client *client,
+                                      struct fc_message_status *status)
+{
+    uint64_t since_us = 0, fewest = UINT64_MAX;
+    for (;; usleep(POLL_US)) {
+        const enum fc_err err = fc_client_status(client, status);
+        if (err != FC_OK || !status->health.expects_peers ||
+            (status->missing <= repair->missing_before && status->core.loading == 0))
+            return err;
+        if (status->missing < fewest) {
+            fewest = status->missing;
+            since_us = fc_clock_mono_us();
+        }
+        if ((fc_clock_mono_us() - since_us) / 1000 >= repair->options->wait_ms)
+            return FC_OK;
+    }
+}
+
+enum fc_exit fc_repair_await_documents(struct fc_repair *repair)
+{
+    struct fc_cli *cli = repair->cli;
+    struct fc_client *client = NULL;
+    struct fc_message_status status;
+    struct fc_finding finding;
+    if (!repair->has_dropped_data)
+        return FC_EXIT_OK;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    const enum fc_err err = wait_for_documents(repair, client, &status);
+    const enum fc_exit result =
+        err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "status");
+    fc_client_close(client);
+    if (err != FC_OK || !status.health.expects_peers || status.missing <= repair->missing_before)
+        return result;
+
+    fc_finding_begin(&finding, FC_REPAIR_VERIFY,
+                     "no peer has sent %" PRIu64 " of the damaged documents",
+                     status.missing - repair->missing_before);
+    fc_repair_say("to do", "let the node run: it goes on asking, and fedcat status counts what is "
+                           "missing");
+    fc_finding_end(repair, &finding, false);
+    return FC_EXIT_OK;
+}
+
 /* -- paused signing ---------------------------------------------------------------------------- */
 
 /* A confirmation also vouches that the feeds are up to date, so it must say so if no peer has. */

@@ -174,6 +174,38 @@ static void what_nobody_has_is_asked_for_ever_more_rarely(void **state)
     }
 }
 
+static void take_down(const char *key, bool on)
+{
+    struct fc_replica *replica = all.node.store.replica;
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    assert_int_equal(fc_replica_begin(replica), FC_OK);
+    assert_int_equal(
+        fc_replica_takedown_local(replica, &all.self.id, &key_hash, fc_span_str("test"), on),
+        FC_OK);
+    assert_int_equal(fc_replica_commit(replica), FC_OK);
+}
+
+/* A lifted takedown leaves a document missing, as a repair does. */
+static void a_newly_lost_document_does_not_wait(void **state)
+{
+    (void)state;
+    const struct fc_event local = {.kind = FC_EVENT_LOCAL};
+    struct fc_wire want;
+    fc_link link;
+    push_bare(1);
+    assert_true(asked(&want, &link));
+    answer(0, &want, true);
+    fc_test_publish_one(&all.node.store, &all.self, "urn:own", "{}");
+    assert_int_equal(core_node_step(&all.node, local), FC_OK);
+    assert_false(asked(&want, &link));
+
+    take_down("urn:own", true);
+    take_down("urn:own", false);
+    assert_int_equal(core_node_step(&all.node, local), FC_OK);
+    assert_true(asked(&want, &link));
+    assert_int_equal(want.want.wants.count, 2);
+}
+
 static void silence_is_an_answer_too(void **state)
 {
     (void)state;
@@ -199,6 +231,7 @@ int main(void)
         TEST(requests_are_bounded_and_share_nothing),
         TEST(an_answer_to_nothing_changes_nothing),
         TEST(what_nobody_has_is_asked_for_ever_more_rarely),
+        TEST(a_newly_lost_document_does_not_wait),
         TEST(silence_is_an_answer_too),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
