@@ -17,6 +17,7 @@ import { likeness } from "./likeness.mjs";
 import { compared, heard, inForcedColours, onPaper } from "./otherwise.mjs";
 import { denseTable } from "./dense_table.mjs";
 import { currencies, machines } from "./machines.mjs";
+import { editedProof, removedSigner } from "./proof_files.mjs";
 import { purchasing } from "./purchasing.mjs";
 import { api, base, browser, checked, cutOff, drawn, entries, entry, fc, fedcat, linked, loaded, loire, ok, reader, scratch, sound, status, until } from "./reader.mjs";
 import { sentences } from "./sentences.mjs";
@@ -367,7 +368,7 @@ const parts = {
   search: [themesWithoutScripts, below, searching, slowResponses],
   buying: [buying],
   accessibility: [onPaper, inForcedColours, heard, nowhere],
-  entries: [entryAndProof, offers, proofFiles, states, signatures, directions, copies],
+  entries: [entryAndProof, offers, proofFiles, editedProof, states, signatures, directions, copies],
   datasets: [datasets, inWords, datasetPage, reuse, smallScreens, frame],
   languages: [others, tongues, likeness],
   purchasing: [purchasing],
@@ -377,7 +378,7 @@ const parts = {
   sentences: [sentences],
   home: [home],
   gossip: [manyNodes, homeLine, largeMap, changesInWords, pulses, hiddenTitles, earlierChanges],
-  feeds: [contested, frozen, proxied],
+  feeds: [contested, frozen, proxied, removedSigner],
   changes: [changes],
 };
 

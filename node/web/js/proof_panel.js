@@ -66,10 +66,10 @@ function witnesses({ receipts }) {
     h("span", { class: "small hash" }, toHex(it.witness))));
 }
 
-function verdict(shown, expected) {
+function verdict(shown, expected, tone = "good") {
   /* An encrypted entry is always active, whatever its offer's status. */
   const state = shown.leaf && t(`state.${shown.key.startsWith("urn:fedcat:restricted:") ? "restricted" : statuses[shown.leaf.status]}`);
-  return notice("good", h("strong", {}, t(shown.present ? "proof.unchanged" : "proof.is_absent", { name: shown.name })),
+  return notice(tone, h("strong", {}, t(shown.present ? "proof.unchanged" : "proof.is_absent", { name: shown.name })),
     shown.present && h("p", {}, aboutProvider(shown, expected)),
     h("p", {}, t(shown.present ? "proof.unchanged_text" : "proof.is_absent_text", { name: shown.name, key: shown.key, time: time(shown.timeMs), state, charter: shown.charterName })),
     witnesses(shown),
@@ -77,12 +77,19 @@ function verdict(shown, expected) {
     h("p", { class: "small" }, t("proof.keys_unchecked"), " ", t("proof.not_seen")));
 }
 
+/* The proof's verdict and what the node knows now, each under its heading. An objection comes first, and takes the green away. */
+function withStanding(shown, expected, { notices, isAgainst }) {
+  const parts = [[h("h2", {}, t("check.shows")), verdict(shown, expected, isAgainst ? "info" : "good")], [h("h2", {}, t("check.now")), notices]];
+  return h("div", { class: "stack" }, isAgainst ? parts.reverse() : parts);
+}
+
 /* A file that is no proof says nothing, neither that something is right nor that it is wrong. */
 const refusal = (error) => error.step === "read" && error.code === "FORMAT" ? "proof.none" : "proof.wrong";
 
 /* Fills `place`; resolves with what the proof shows, or undefined. `expected` may name the participant
- * and key the reader asked about, and the provider that the document names: a proof of something else is a good answer to another question. */
-export async function runCheck(place, proof, federationText, expected) {
+ * and key the reader asked about, and the provider that the document names: a proof of something else is a good answer to another question.
+ * `standingOf`, if given, asks the node about the signer (proof_standing.js). */
+export async function runCheck(place, proof, federationText, expected, standingOf) {
   const list = h("ol", { class: "steps" }), outcome = h("div", { role: "status" });
   replace(place, outcome, list); /* what it comes to, then how */
   const federation = fromHex(federationText.trim());
@@ -94,7 +101,7 @@ export async function runCheck(place, proof, federationText, expected) {
   try {
     for (;;) {
       const { value, done } = walk.next();
-      if (done) return conclude(outcome, value, expected);
+      if (done) return conclude(outcome, value, expected, await standingOf?.(value));
       list.append(line(true, t(value.isReceipt ? "proof.step.receipt" : `proof.step.${value.step}`), words(value)));
       await breath();
     }
@@ -110,14 +117,14 @@ export async function runCheck(place, proof, federationText, expected) {
   }
 }
 
-function conclude(outcome, shown, expected) {
+function conclude(outcome, shown, expected, standing) {
   const other = expected && (shown.key !== expected.key || [...shown.participant].some((byte, i) => byte !== fromHex(expected.participant)[i]));
   if (other) {
     replace(outcome, notice("bad", h("strong", {}, t("proof.other")), h("p", {}, t("proof.other_text", { key: shown.key }))));
     return undefined;
   }
-  replace(outcome, verdict(shown, expected));
-  say(t(shown.present ? "proof.unchanged" : "proof.is_absent", { name: shown.name }));
+  replace(outcome, standing ? withStanding(shown, expected, standing) : verdict(shown, expected));
+  say(standing?.isAgainst ? standing.notices[0].textContent : t(shown.present ? "proof.unchanged" : "proof.is_absent", { name: shown.name }));
   return shown;
 }
 
