@@ -147,9 +147,9 @@ static void add_subjects(struct converter *converter, const struct fc_statements
                          fc_rdf_id type)
 {
     enum { INHERITED_TYPES = 16 };
-    for (uint32_t i = 0; i < statements->subject_count; i++) {
-        const struct fc_stmt_node *node = statements->subjects[i].node;
-        const struct fc_stmt_node *credential = statements->subjects[i].credential;
+    for (uint32_t i = 0; i < statements->written_subject_count; i++) {
+        const struct fc_stmt_node *node = statements->written_subjects[i].node;
+        const struct fc_stmt_node *credential = statements->written_subjects[i].credential;
         const uint32_t count = credential && node->type_count == 0 ? credential->type_count : 0;
         enqueue(converter, node);
         for (uint32_t j = 0; j < count && j < INHERITED_TYPES; j++) {

@@ -456,13 +456,6 @@ static void use_provider_as_contact(struct fc_describer *describer)
     }
 }
 
-/* Whether the node's statements were copied from another entry that this one links to. Such values
- * have FC_STMT_GRAFTED in place of their issuers. */
-static bool is_from_linked_entry(const struct fc_stmt_node *node)
-{
-    return node && node->properties && node->properties->values->issuers == FC_STMT_GRAFTED;
-}
-
 void fc_describe_agents(struct fc_describer *describer)
 {
     struct fc_description *about = describer->result;
@@ -488,9 +481,9 @@ void fc_describe_agents(struct fc_describer *describer)
 
     about->country = fc_desc_country(describer, describer->subject);
     about->name_is_linked =
-        about->provider.names.count > 0 && is_from_linked_entry(about->provider.node);
-    about->country_is_linked =
-        !about->country && about->provider.country && is_from_linked_entry(about->provider.node);
+        about->provider.names.count > 0 && fc_desc_is_from_linked_entry(about->provider.node);
+    about->country_is_linked = !about->country && about->provider.country &&
+                               fc_desc_is_from_linked_entry(about->provider.node);
     if (!fc_document_is_offer(fc_span_str(about->kind)))
         describe_participant(describer);
 }

@@ -10,6 +10,7 @@
 
 #include "store/model/description/describer.h"
 #include "store/model/description/origin.h"
+#include "store/model/description/walk.h"
 
 struct mention {
     struct fc_desc_object *object;
@@ -69,6 +70,10 @@ static int compare_mentions(const void *a, const void *b)
     const int order = fc_desc_compare(left->iri, right->iri);
     if (order != 0)
         return order;
+    /* A size that repeats its service's provider then reads like one that does not. */
+    const bool is_inherited = left->node && fc_desc_is_from_linked_entry(left->node->source);
+    if (left->node && is_inherited != fc_desc_is_from_linked_entry(right->node->source))
+        return is_inherited ? -1 : 1;
     return (left->object > right->object) - (left->object < right->object);
 }
 
@@ -141,7 +146,7 @@ static void merge_in_role(struct fc_describer *describer, const struct fc_desc_n
         for (uint32_t i = 0; i < objects.count; i++) {
             const struct mention mention = mention_of(describer, &objects.items[i]);
             /* An offer may have its provider's id, and is no company all the same. */
-            if (!mention.node || !mention.node->is_subject)
+            if (mention.node != describer->subject)
                 fc_desc_append(describer, &list, &mention, sizeof mention);
         }
     }
@@ -165,11 +170,18 @@ static void merge_in_role(struct fc_describer *describer, const struct fc_desc_n
 
 void fc_desc_merge_companies(struct fc_describer *describer)
 {
-    /* Only services are filtered by their companies' countries, and most entries are datasets. */
-    if (strcmp(describer->result->kind, "service") != 0)
+    /* Most entries are datasets, whose publishers' addresses alone say nothing about the law. */
+    if (strcmp(describer->result->kind, "service") != 0 &&
+        !fc_desc_any_has(describer, FC_PROP_HEADQUARTERS) &&
+        !fc_desc_any_has(describer, FC_PROP_PARENT))
         return;
     const struct fc_desc_node *offer = describer->subject;
     merge_in_role(describer, offer, FC_PROPS(FC_PROP_PROVIDER, FC_PROP_PUBLISHER),
                   FC_CHAIN_HOPS_MAX);
+    /* Owners or creators may stand in for the provider (agents.c). */
+    if (!fc_desc_has(offer, FC_PROP_PROVIDER) && !fc_desc_has(offer, FC_PROP_PUBLISHER)) {
+        merge_in_role(describer, offer, FC_PROPS(FC_PROP_OWNER), FC_CHAIN_HOPS_MAX);
+        merge_in_role(describer, offer, FC_PROPS(FC_PROP_CREATOR), FC_CHAIN_HOPS_MAX);
+    }
     merge_in_role(describer, offer, FC_PROPS(FC_PROP_SUBCONTRACTOR), FC_CHAIN_HOPS_MAX);
 }

@@ -193,6 +193,13 @@ const char *fc_desc_member_identifier(struct fc_describer *describer,
  * (companies.c). */
 void fc_desc_merge_companies(struct fc_describer *describer);
 
+/* Whether the node's statements were copied from another entry that this one links to. Such values
+ * have FC_STMT_GRAFTED in place of their issuers. */
+static inline bool fc_desc_is_from_linked_entry(const struct fc_stmt_node *node)
+{
+    return node && node->properties && node->properties->values->issuers == FC_STMT_GRAFTED;
+}
+
 static inline bool fc_desc_has(const struct fc_desc_node *node, enum fc_property property)
 {
     return node && (node->properties[property / 64] >> (property % 64) & 1);

@@ -4,11 +4,10 @@
  * credential. The main one is that whose class has the lowest rank in FC_CLASS_TABLE
  * (vocabulary/terms.h), which also gives the kind.
  *
- * There are two stages. fc_describe_kind makes the choice by which the governors' rule sets
- * validate an entry. All releases must reach the same verdicts, so it never changes.
- * fc_describe_subject then improves on it for display and search: it prefers the offer whose id is
- * the entry's key, keeps other issuers from adding to the subject, and recognises further
- * formats. */
+ * fc_describe_kind makes the choice by which the governors' rule sets validate an entry. All
+ * releases must reach the same verdicts, so it never changes. fc_describe_subject makes a better
+ * one for display and search: it ignores the document's layout, prefers the offer whose id is the
+ * entry's key, keeps other issuers from adding to the subject, and recognises further formats. */
 #include <assert.h>
 
 #include "store/model/description/describer.h"
@@ -70,14 +69,15 @@ static unsigned rank_of(const struct fc_describer *describer, const struct fc_de
     return (2 * rank) + (matches_key ? 0 : 1);
 }
 
-void fc_describe_kind(struct fc_describer *describer)
+static void choose_by_rank(struct fc_describer *describer, const struct fc_stmt_subject *candidates,
+                           uint32_t count)
 {
     const struct fc_statements *statements = describer->statements;
     unsigned best = UINT32_MAX;
     assert(describer->nodes);
     describer->class = FC_CLASS_UNKNOWN;
-    for (uint32_t i = 0; i < statements->subject_count; i++) {
-        const struct fc_stmt_subject *subject = &statements->subjects[i];
+    for (uint32_t i = 0; i < count; i++) {
+        const struct fc_stmt_subject *subject = &candidates[i];
         struct fc_desc_node *node = &describer->nodes[subject->node->number];
         struct fc_desc_node *credential =
             subject->credential ? &describer->nodes[subject->credential->number] : NULL;
@@ -106,6 +106,12 @@ void fc_describe_kind(struct fc_describer *describer)
         describer->result->kind = "did";
     else if (describer->class == FC_CLASS_UNKNOWN && is_credential)
         describer->result->kind = "credential";
+}
+
+void fc_describe_kind(struct fc_describer *describer)
+{
+    choose_by_rank(describer, describer->statements->written_subjects,
+                   describer->statements->written_subject_count);
 }
 
 /* An offer's document may also describe what the offer refers to, such as its catalogue or a
@@ -208,7 +214,7 @@ static void keep_to_one_issuer(struct fc_describer *describer)
     fc_desc_remap_nodes(describer);
 }
 
-/* -- formats that fc_describe_kind does not recognise ------------------------------------------ */
+/* -- formats that choose_by_rank does not recognise -------------------------------------------- */
 
 /* Returns the value of the named property if that is exactly one node, else NULL. */
 static const struct fc_stmt_node *node_named(const struct fc_stmt_node *node, const char *name)
@@ -296,7 +302,7 @@ static enum fc_term_class guess_class(const struct fc_describer *describer)
     return fc_stmt_values_named(subject, "apis") ? FC_CLASS_API : FC_CLASS_UNKNOWN; /* APIs.json */
 }
 
-/* Finds a class for a subject that fc_describe_kind left unknown. A service keeps its class, but
+/* Finds a class for a subject that choose_by_rank left unknown. A service keeps its class, but
  * may still be in a dialect. A dialect changes the meanings of properties, so the nodes are then
  * mapped again. */
 static void correct_kind(struct fc_describer *describer)
@@ -315,10 +321,11 @@ static void correct_kind(struct fc_describer *describer)
         fc_desc_remap_nodes(describer);
 }
 
-void fc_describe_subject(struct fc_describer *describer)
+static void choose_subject(struct fc_describer *describer, const struct fc_stmt_subject *candidates,
+                           uint32_t count)
 {
     const struct fc_statements *statements = describer->statements;
-    fc_describe_kind(describer);
+    choose_by_rank(describer, candidates, count);
     if (describer->subject)
         prefer_subject_with_key(describer);
     /* A presentation, which is a bundle of credentials, or a document with several issuers may mix
@@ -330,6 +337,17 @@ void fc_describe_subject(struct fc_describer *describer)
     }
     if (describer->subject)
         correct_kind(describer);
+}
+
+void fc_describe_subject(struct fc_describer *describer)
+{
+    const struct fc_statements *statements = describer->statements;
+    choose_subject(describer, statements->subjects, statements->subject_count);
+    /* A subject of no known kind, such as a web page or a catalogue's record, may only point to the
+     * offer that is written beside it. */
+    if (describer->subject && strcmp(describer->result->kind, "other") == 0 &&
+        statements->written_subject_count > statements->subject_count)
+        choose_subject(describer, statements->written_subjects, statements->written_subject_count);
     describer->result->node = describer->subject ? describer->subject->source : NULL;
     describer->result->credential = describer->credential ? describer->credential->source : NULL;
 }

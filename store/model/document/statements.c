@@ -211,6 +211,12 @@ static enum fc_err build_statements(const struct reading *reading,
     return err;
 }
 
+static enum fc_err identify(const struct reading *reading)
+{
+    const enum fc_err err = fc_envelope_identify(&reading->envelope, reading->arena, reading->out);
+    return err == FC_OK ? fc_stmt_select_subjects(reading->out, reading->arena) : err;
+}
+
 enum fc_err fc_statements_read(struct fc_span document, const struct fc_statements_options *options,
                                struct fc_arena *arena, struct fc_statements *out,
                                struct fc_error *error)
@@ -225,7 +231,7 @@ enum fc_err fc_statements_read(struct fc_span document, const struct fc_statemen
             fc_error_set(error, err, "the document expands to too much data: split it");
     }
     if (err == FC_OK)
-        err = fc_envelope_identify(&reading.envelope, arena, out);
+        err = identify(&reading);
     if (err == FC_E_NOMEM && error)
         *error = (struct fc_error){.text = "out of memory"};
     if (err != FC_OK)
@@ -271,5 +277,5 @@ enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader, struct fc
         err = build_isolated(&reading, reader, false);
     if (err != FC_OK)
         return err;
-    return fc_envelope_identify(&reading.envelope, arena, out);
+    return identify(&reading);
 }

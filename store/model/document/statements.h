@@ -56,8 +56,8 @@ struct fc_stmt_node {  /* everything that the document states about one subject 
     const struct fc_stmt_property *properties; /* NULL if the node is only referred to */
 };
 
-/* A node that the document may be about: a credential's subject, a top-level node, or a dataset or
- * service that a top-level catalogue lists. */
+/* A node that the document may be about: a credential's subject, the node whose id is the entry's
+ * key, a node that nothing refers to, or a dataset or service that such a catalogue lists. */
 struct fc_stmt_subject {
     const struct fc_stmt_node *node;
     const struct fc_stmt_node *credential; /* the credential that it is a subject of, or NULL */
@@ -72,12 +72,16 @@ enum { FC_STMT_ISSUERS = 32 };
 struct fc_statements {
     const struct fc_stmt_node *const *nodes;
     const struct fc_stmt_subject *subjects;
+    /* The subjects, and every other node that is written at the top level, as all nodes of a
+     * flattened graph are. The governors' rules judge by this list, because all releases must reach
+     * the same verdicts. */
+    const struct fc_stmt_subject *written_subjects;
     /* If a credential came in a JWT, its missing id, issuer and dates are filled in from the JWT's
      * claims (jti, iss, nbf, exp). */
     const struct fc_stmt_node *const *credentials;
     /* the ids of the credentials' issuers; "" stands for a missing one */
     const char *const *issuers;
-    uint32_t node_count, subject_count, credential_count, issuer_count;
+    uint32_t node_count, subject_count, written_subject_count, credential_count, issuer_count;
     const struct fc_stmt_node *root;         /* the only top-level node; else NULL */
     const struct fc_stmt_node *presentation; /* the outermost one; may be NULL */
 

@@ -118,9 +118,13 @@ static inline uint64_t fc_stmt_position_bit(const uint8_t *at)
 void fc_stmt_register_envelope_parts(struct fc_stmt_builder *builder,
                                      const struct fc_envelope *envelope);
 
-/* Sets the subjects, credentials and presentation. Call it after the texts are added. */
+/* Sets the written subjects, credentials and presentation. Call it after the texts are added. */
 void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_envelope *envelope,
                            struct fc_statements *out);
+
+/* Sets the subjects. Call it once the key is known. Fails with FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_stmt_select_subjects(struct fc_statements *statements,
+                                                struct fc_arena *arena);
 
 /* Removes repeated values from each property. The value that stays gets the issuers of all its
  * copies. Lists are never equal, as in RDF. */

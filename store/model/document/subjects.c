@@ -7,7 +7,10 @@
  * the graph is built.
  *
  * The finished graph is then searched for others, which the envelope missed because the document
- * uses aliases, references or @included. */
+ * uses aliases, references or @included.
+ *
+ * These written subjects depend on the layout, because a flattened graph has all its nodes at the
+ * top level. So those that are only details of another subject are then left out. */
 #include <string.h>
 
 #include "store/model/document/key_rank.h"
@@ -130,6 +133,14 @@ static bool has_dcat_class(const struct fc_stmt_node *node)
     return false;
 }
 
+static bool is_listing(const struct fc_stmt_property *property)
+{
+    const char *name = property->name.local;
+    return (name[0] == 'd' && strcmp(name, "dataset") == 0) ||
+           (name[0] == 's' && strcmp(name, "service") == 0) ||
+           (name[0] == 'c' && strcmp(name, "catalog") == 0);
+}
+
 /* Marks the node as visited. Returns false if it was marked already. */
 static bool mark_if_unvisited(struct lister *lister, const struct fc_stmt_node *node)
 {
@@ -154,11 +165,7 @@ static void add_plain_subject(struct lister *lister, const struct fc_stmt_node *
         add_subject(lister, draft_of(node), NULL);
     for (const struct fc_stmt_property *property = node->properties; property;
          property = property->next) {
-        const char *name = property->name.local;
-        const bool is_listing = (name[0] == 'd' && strcmp(name, "dataset") == 0) ||
-                                (name[0] == 's' && strcmp(name, "service") == 0) ||
-                                (name[0] == 'c' && strcmp(name, "catalog") == 0);
-        if (!is_listing)
+        if (!is_listing(property))
             continue;
         for (const struct fc_stmt_value *value = property->values; value; value = value->next)
             if (value->node && has_dcat_class(value->node))
@@ -215,10 +222,10 @@ static void write_results(struct lister *lister)
         const bool is_wrapper =
             draft_of(subject.node)->is_credential || subject.node == lister->out->presentation;
         if (subject.credential || (!is_wrapper && mark_if_unvisited(lister, subject.node)))
-            subjects[lister->out->subject_count++] = subject;
+            subjects[lister->out->written_subject_count++] = subject;
     }
 
-    lister->out->subjects = subjects;
+    lister->out->written_subjects = subjects;
     lister->out->credentials = (const struct fc_stmt_node *const *)lister->credentials.items;
     lister->out->credential_count = lister->credentials.count;
 }
@@ -247,4 +254,111 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_enve
     for (uint32_t i = 0; is_plain && i < builder->top_nodes.count; i++)
         add_plain_subject(&lister, builder->top_nodes.items[i], 0);
     write_results(&lister);
+}
+
+/* -- leaving out the details ------------------------------------------------------------------- */
+
+enum mark {
+    REFERRED_TO = 1, /* by another node */
+    REACHED = 2,     /* from a credential, or from a subject that stands alone */
+    STANDS_ALONE = 4,
+};
+
+struct selector {
+    uint8_t *marks;                    /* by node number */
+    const struct fc_stmt_node **queue; /* the nodes that have been reached */
+    uint32_t queued;
+};
+
+static void mark_node(struct selector *selector, const struct fc_stmt_node *node, enum mark mark)
+{
+    if (mark == REACHED && !(selector->marks[node->number] & REACHED))
+        selector->queue[selector->queued++] = node;
+    selector->marks[node->number] |= mark;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the nesting of JSON */
+static void mark_values(struct selector *selector, const struct fc_stmt_node *holder,
+                        const struct fc_stmt_value *value, enum mark mark)
+{
+    for (; value; value = value->next)
+        if (value->kind == FC_STMT_LIST)
+            mark_values(selector, holder, value->items, mark);
+        else if (value->kind == FC_STMT_NODE && value->node != holder)
+            mark_node(selector, value->node, mark);
+}
+
+static void mark_targets(struct selector *selector, const struct fc_stmt_node *node, enum mark mark)
+{
+    for (const struct fc_stmt_property *each = node->properties; each; each = each->next)
+        mark_values(selector, node, each->values, mark);
+}
+
+/* Marks a subject of plain JSON-LD, and what it lists if it is a catalogue. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the level */
+static void mark_plain_subject(struct selector *selector, const struct fc_stmt_node *node,
+                               unsigned level)
+{
+    if (level > NESTING_LEVELS || (selector->marks[node->number] & STANDS_ALONE))
+        return;
+    mark_node(selector, node, STANDS_ALONE);
+    mark_node(selector, node, REACHED);
+    for (const struct fc_stmt_property *each = node->properties; each; each = each->next)
+        for (const struct fc_stmt_value *value = is_listing(each) ? each->values : NULL; value;
+             value = value->next)
+            if (value->node && has_dcat_class(value->node))
+                mark_plain_subject(selector, value->node, level + 1);
+}
+
+static void mark_graph(struct selector *selector, const struct fc_statements *statements)
+{
+    const char *key = statements->key;
+    for (uint32_t i = 0; i < statements->node_count; i++)
+        mark_targets(selector, statements->nodes[i], REFERRED_TO);
+    for (uint32_t i = 0; i < statements->written_subject_count; i++) {
+        const struct fc_stmt_node *node = statements->written_subjects[i].node;
+        const bool has_key = key && node->id && strcmp(node->id, key) == 0;
+        if (statements->written_subjects[i].credential)
+            mark_node(selector, node, REACHED);
+        else if (has_key || !(selector->marks[node->number] & REFERRED_TO))
+            mark_plain_subject(selector, node, 0);
+    }
+    for (uint32_t i = 0; i < statements->credential_count; i++)
+        mark_node(selector, statements->credentials[i], REACHED);
+    if (statements->presentation)
+        mark_node(selector, statements->presentation, REACHED);
+    /* The queue grows during this loop. */
+    for (uint32_t i = 0; i < selector->queued; i++)
+        mark_targets(selector, selector->queue[i], REACHED);
+}
+
+enum fc_err fc_stmt_select_subjects(struct fc_statements *statements, struct fc_arena *arena)
+{
+    const uint32_t count = statements->written_subject_count;
+    if (count < 2) {
+        statements->subjects = statements->written_subjects;
+        statements->subject_count = count;
+        return FC_OK;
+    }
+    struct fc_stmt_subject *subjects = fc_arena_alloc(arena, count * sizeof *subjects);
+    struct selector selector = {.marks = fc_arena_alloc(arena, statements->node_count),
+                                .queue = (const struct fc_stmt_node **)fc_arena_alloc(
+                                    arena, statements->node_count * sizeof(void *))};
+    if (!subjects || !selector.marks || !selector.queue)
+        return FC_E_NOMEM;
+    memset(selector.marks, 0, statements->node_count);
+    mark_graph(&selector, statements);
+
+    statements->subjects = subjects;
+    statements->subject_count = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct fc_stmt_subject subject = statements->written_subjects[i];
+        const uint8_t marks = selector.marks[subject.node->number];
+        /* Nodes that only refer to each other are not reached, and are nobody's details. */
+        if (subject.credential || (marks & STANDS_ALONE) || !(marks & REACHED))
+            subjects[statements->subject_count++] = subject;
+        else
+            draft_of(subject.node)->is_subject = false;
+    }
+    return FC_OK;
 }

@@ -156,7 +156,7 @@ static void nodes_are_merged(void **state)
     (void)state;
     expect("{'@context':{'g':'@graph'},'g':[{'@id':'urn:a','p':{'@id':'_:b'}},"
            "{'@id':'_:b','n':1},{'@id':'urn:a','p':{'@id':'_:b'},'q':{'@list':[1,1]}}]}",
-           "<urn:a> p _1; q ( 1 1 ); _1 n 1; about <urn:a> _1");
+           "<urn:a> p _1; q ( 1 1 ); _1 n 1; about <urn:a>");
     expect("{'@id':'urn:file','@reverse':{'urn:has':{'@id':'urn:set','rdf:type':{'@id':'urn:T'}}}}",
            "<urn:set> a T; urn:has <urn:file>; about <urn:file> <urn:set>");
     expect(

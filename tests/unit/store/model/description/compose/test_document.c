@@ -328,7 +328,7 @@ static const struct sample samples[] = {
      .proof = "none",
      .name = "MS HVD Reporting 2023",
      .endpoint = "https://orgea.exampleMS.gov/api/v2/",
-     .subjects = 5},
+     .subjects = 3},
 };
 enum { SAMPLES = sizeof samples / sizeof samples[0] };
 
