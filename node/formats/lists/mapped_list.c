@@ -9,8 +9,6 @@
 #include "node/formats/lists/row_cache.h"
 #include "node/formats/lists/row_table.h"
 #include "node/formats/sheet/sheet.h"
-#include "node/formats/sheet/words/site_text.h"
-#include "store/model/document/country_set.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
@@ -141,36 +139,6 @@ static bool is_zero(const char *price)
     return price && price[0] == '0' && strchr(" ", price[strspn(price, "0.")]);
 }
 
-static bool is_in_eea(const char *code)
-{
-    return strcmp(code, "EU") == 0 || strcmp(code, "EEA") == 0 || fc_country_is_in(code, "EEA");
-}
-
-static void add_transfer(const struct fc_json_value *site, struct fc_buf *out)
-{
-    const char *text = fc_json_as_text(site);
-    for (struct fc_span rest = fc_span_str(text ? text : ""); rest.len > 0;) {
-        const struct fc_span item = fc_ascii_trim(fc_span_take(&rest, ';'));
-        const char *country = fc_sheet_read_site(item).country;
-        if (item.len == 0 || (country && is_in_eea(country)))
-            continue;
-        fc_buf_text(out, out->len > 0 ? "; " : "");
-        fc_buf_put(out, country ? fc_span_str(country) : item);
-    }
-}
-
-/* A machine outside the EEA is within reach of that country's law, whoever runs it. So is one at an
- * unknown site, for all that anyone can tell. Writes those sites as a cell, which ends in NUL. */
-static void list_transfers(const struct fc_json_value *row, struct fc_buf *out)
-{
-    const struct fc_json_value *sites = fc_json_get(row, "Data stored in");
-    add_transfer(sites, out);
-    for (size_t i = 0; i < fc_json_count(sites); i++)
-        add_transfer(fc_json_at(sites, i), out);
-    if (out->len > 0)
-        fc_buf_append(out, "", 1);
-}
-
 /* Without a provider, a copy would look like its publisher's own offer. */
 static enum fc_err add_row(struct reader *reader, uint64_t record, const struct fc_json_value *row)
 {
@@ -178,21 +146,13 @@ static enum fc_err add_row(struct reader *reader, uint64_t record, const struct 
     const char *service = list->settings.service ? list->settings.service : list->service_key;
     const bool is_size = record > 0 && service[0];
     const bool lacks_provider = !is_size && !fc_json_get_text(row, "Provider");
-    struct fc_buf transfers = {0};
-    /* A service that the provider has published states its transfers itself. */
-    if (!list->settings.service)
-        list_transfers(row, &transfers);
     const struct fc_default_cell defaults[] = {
         {"Type", "Service"},
         {"Variant of", is_size ? service : NULL},
         {"Provider", lacks_provider ? reader->provider : NULL},
-        {"Data transfers", (const char *)transfers.data},
         {0}};
     struct fc_error fault = {0};
-    enum fc_err err = fc_buf_check(&transfers);
-    if (err == FC_OK)
-        err = fc_row_table_add(&reader->table, record, row, defaults, &fault);
-    fc_buf_finish(&transfers);
+    const enum fc_err err = fc_row_table_add(&reader->table, record, row, defaults, &fault);
     if (err == FC_E_FORMAT)
         fail_record(reader, record,
                     fc_json_get_text(row, "Title") ? fc_json_get_text(row, "Title") : "no title",

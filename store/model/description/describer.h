@@ -116,6 +116,7 @@ struct fc_describer {
     /* The nodes of the offer's innermost sites, from hosting.c. NULL stands for one without a node.
      */
     struct fc_desc_list site_nodes;
+    bool has_unknown_site;   /* hosting.c has found a site of the offer, but not its country */
     uint32_t own_attributes; /* a bit for each that a size states itself, and so does not inherit */
     bool has_unknown_service; /* it is a size of a service that could not be found */
     bool failed;              /* out of memory */

@@ -83,6 +83,12 @@ static void list_claims(const struct fc_description *about, struct fc_span servi
         for (uint32_t k = 0; !service_has_member && k < provider->names.count; k++)
             add_company(claims, PROVIDER, provider->names.items[k].text);
     }
+    /* The first new claim is reported, and a new site may be the reason for a new law. */
+    add_claims(claims, SITE, about->hosting);
+    add_claims(claims, SITE, about->site_codes);
+    add_claims(claims, SITE, about->hosting_only);
+    if (about->hosting_only.count == 0)
+        add_claim(claims, SITE, NULL);
     for (uint32_t i = 0; i < about->jurisdictions.count; i++) {
         const struct fc_desc_jurisdiction *each = &about->jurisdictions.items[i];
         add_claim(claims, LAW, each->country);
@@ -91,13 +97,8 @@ static void list_claims(const struct fc_description *about, struct fc_span servi
             add_company(claims, PARTY, each->party);
     }
     add_claims(claims, LAW, about->jurisdiction_only);
-    add_claims(claims, SITE, about->hosting);
-    add_claims(claims, SITE, about->site_codes);
-    add_claims(claims, SITE, about->hosting_only);
     if (about->jurisdiction_only.count == 0)
         add_claim(claims, LAW, NULL);
-    if (about->hosting_only.count == 0)
-        add_claim(claims, SITE, NULL);
     for (uint32_t i = 0; i < about->not_understood.count; i++) {
         const struct fc_desc_unread *unread = &about->not_understood.items[i];
         if (unread->fact == FC_UNREAD_HOSTING || unread->fact == FC_UNREAD_JURISDICTION)

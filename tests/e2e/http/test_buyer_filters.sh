@@ -90,7 +90,7 @@ for text in urn:fedcat:x gx:ServiceOffering 27001:2022; do
     [ -z "$(note_of $text)" ] || fail "$text has the note $(note_of $text)"
 done
 [ "$(search "q=key:$cloud/mirrored" | jq -c '.hits[0].jurisdictions_unstated')" = \
-    '["parent","transfer","governing_law"]' ] || fail "unstated roles: $(search "q=key:$cloud/mirrored")"
+    '["parent","governing_law"]' ] || fail "unstated roles: $(search "q=key:$cloud/mirrored")"
 
 # A restricted offer is filtered in the same way, and only for its readers.
 fc solo reading-key new >/dev/null 2>&1

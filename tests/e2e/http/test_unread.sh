@@ -26,9 +26,9 @@ kind:service hosting:CH,GB => region-CH region-GB
 name:dependency hosting-only:EU => dependency-FR dependency-US
 name:dependency jurisdiction-only:EU => dependency-FR
 name:company jurisdiction-only:EU =>
-kind:service jurisdiction:US => base-US dependency-US company-linked company-restated
+kind:service jurisdiction:US => backup-US base-US dependency-US company-linked company-restated
 name:territory hosting-only:EU => territory-AX territory-RE territory-MQ territory-276
-name:territory jurisdiction-only:EU => territory-AX territory-RE territory-MQ territory-276 territory-continent
+name:territory jurisdiction-only:EU => territory-AX territory-RE territory-MQ territory-276
 name:leftover hosting-only:EU =>
 name:leftover hosting-only:DE,US jurisdiction-only:DE,US => leftover
 END

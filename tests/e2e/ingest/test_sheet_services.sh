@@ -102,8 +102,9 @@ for cell in 'ISO 27001 (in progress)' 'ISO 27001, planned'; do
 done
 for cell in 'Germany; Frnace' Europe 'DE; FRA'; do
     doubts 'Data stored in' "$cell" 'not a country.*two-letter code'
-    finds 0 hosting-only:EU
+    finds 0 'hosting-only:EU OR jurisdiction-only:EU'
 done
+sets 'Data stored in' 'DE; FR'
 for heading in Headquarters 'Governing law' Subcontractors; do
     finds 1 jurisdiction-only:EU
     doubts "$heading" Europe 'country'

@@ -70,6 +70,9 @@ becomes "early larger late" sized attested:gaia-x-l2
 put shop "$(size secret 8 "$(price 5)")" --for members
 becomes "early larger late secret" sized attested:gaia-x-l2 "${reader[@]}"
 is "grandchild secret" sized "" --collapse service "${reader[@]}"
+put shop "$(size offshore 6 "$(site US)")" --for members
+becomes offshore sized "vcpu:6 jurisdiction:US" "${reader[@]}"
+is "" sized "vcpu:6 jurisdiction-only:EU" "${reader[@]}"
 put shop "shop.offer('hidden', more={'schema:provider': {'schema:name': 'Zebramann'}})" --for members
 put shop "$(size open 4 "" hidden)"
 put shop "$(size closed 4 "" hidden)" --for members

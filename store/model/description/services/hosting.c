@@ -22,12 +22,16 @@ struct sites {
     struct fc_desc_list places, site_codes;
     struct fc_desc_list located; /* struct fc_desc_site */
     bool incomplete;             /* the country of some site is unknown */
+    bool has_unknown;            /* and the document states that site */
     bool is_further;             /* backups and dependencies are being added */
 };
 
 static void add_unknown(struct sites *sites, struct fc_desc_object *object)
 {
     sites->incomplete = true;
+    /* A part or a dependency that says nothing about its location need not be a site. */
+    if (object->property != FC_PROP_PART && object->property != FC_PROP_DEPENDENCY)
+        sites->has_unknown = true;
     object->unread = FC_UNREAD_HOSTING;
 }
 
@@ -324,6 +328,7 @@ void fc_describe_hosting(struct fc_describer *describer)
         sites.incomplete = sites.incomplete || (!has_own_site && sites.places.count > 0);
     }
     fc_desc_dedup(describer, &sites.located, sizeof(struct fc_desc_site), compare_sites);
+    describer->has_unknown_site = sites.has_unknown;
     describer->result->sites = sites.located.items;
     describer->result->site_count = sites.located.count;
     describer->result->hosting = fc_desc_dedup_strings(describer, &sites.places);

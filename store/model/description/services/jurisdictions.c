@@ -3,7 +3,8 @@
  * Each result is a country in a role: the provider's seat (its registered office), its
  * headquarters, a parent company, a subcontractor, a transfer of data, or the law that governs the
  * contract. Parents and subcontractors are followed transitively. The owners and operators of its
- * sites, and the providers of services that it depends on, are subcontractors too.
+ * sites, and the providers of services that it depends on, are subcontractors too. A site outside
+ * the EEA is a transfer.
  *
  * A buyer must be able to tell three cases apart for each role: the document names parties (perhaps
  * without a known country, which is then NULL), it denies having any ("subContractors": "none"), or
@@ -13,6 +14,7 @@
 
 #include "store/model/description/walk.h"
 #include "store/model/document/country.h"
+#include "store/model/document/country_set.h"
 
 struct collector {
     struct fc_describer *describer;
@@ -265,6 +267,21 @@ static void add_deep_transfer(void *ctx, const struct fc_walk_step *step)
         add_party(ctx, step->object, FC_JURISDICTION_TRANSFER, FC_CHAIN_HOPS_MAX);
 }
 
+/* A site outside the EEA is within reach of that country's law, whoever runs it. So is one in an
+ * unknown country, for all that anyone can tell. */
+static void add_sites_abroad(struct collector *collector)
+{
+    const struct fc_desc_strings sites = collector->describer->result->hosting;
+    struct fc_desc_jurisdiction transfer = {.role = FC_JURISDICTION_TRANSFER};
+    if (collector->describer->has_unknown_site)
+        add_jurisdiction(collector, transfer);
+    for (uint32_t i = 0; i < sites.count; i++) {
+        transfer.country = fc_desc_country_of_text(sites.items[i], false);
+        if (transfer.country && !fc_country_is_in(transfer.country, "EEA"))
+            add_jurisdiction(collector, transfer);
+    }
+}
+
 /* Any law that is not a party's governs some document of the offer. Its own policy is one, although
  * the other countries there are harmless. */
 static void add_governing_law(void *ctx, const struct fc_walk_step *step)
@@ -358,6 +375,7 @@ void fc_describe_jurisdictions(struct fc_describer *describer)
     add_chain(&collector, describer->subject, FC_PROP_TRANSFER, FC_JURISDICTION_TRANSFER);
     if (fc_desc_any_has(describer, FC_PROP_TRANSFER))
         fc_desc_walk(describer, add_deep_transfer, &collector);
+    add_sites_abroad(&collector);
     if (fc_desc_any_has(describer, FC_PROP_JURISDICTION))
         fc_desc_walk(describer, add_governing_law, &collector);
 

@@ -10,6 +10,7 @@
 #include "store/model/description/services/name_hints.h"
 #include "store/model/description/walk.h"
 #include "store/model/document/country.h"
+#include "store/model/document/country_set.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
 
@@ -103,7 +104,8 @@ static void add_leftover(struct leftovers *leftovers, const struct fc_walk_step 
 {
     if (step->context != FC_WALK_COMPANY)
         add_leftover_to(leftovers, &leftovers->hosting, step, code);
-    if (step->context != FC_WALK_SITE)
+    /* A site bears on the law only if it may be outside the EEA (jurisdictions.c). */
+    if (step->context != FC_WALK_SITE || !code || !fc_country_is_in(code, "EEA"))
         add_leftover_to(leftovers, &leftovers->law, step, code);
 }
 
