@@ -61,6 +61,17 @@ async function withoutScripts() {
   await close();
 }
 
+/** These machines' providers say nothing about parent companies. */
+async function unknownOwners(javaScriptEnabled) {
+  const { page, close } = await reader({ javaScriptEnabled });
+  await page.goto(`${base}/search?q=${SIZES}+jurisdiction-only:EU`);
+  if (javaScriptEnabled) await loaded(page);
+  await page.locator(".chip", { hasText: "No known legal ties outside" }).waitFor();
+  await page.locator("table.machines .badge.warn", { hasText: "owners not stated" }).first().waitFor();
+  if (javaScriptEnabled) await sound(page, "machines-owners");
+  await close();
+}
+
 const COPY = `ID,Type,Title,Provider,Variant of,Registered office,Headquarters,Certifications,Documentation,Modified,vCPU,Disk (GB),Number of GPUs,GPU model,Price
 alder,Service,Alder <3 Compute,Alder GmbH,,DE,DE,BSI C5,https://alder.example/imprint,2024-03-05,,,,,
 heron,Service,Heron,,alder,,,,,,3,0,0.05,A16,48 EUR/month
@@ -171,5 +182,6 @@ export async function machines() {
   await until(async () => (await api(`/v1/search?q=${SIZES}+jurisdiction-only:EU`)).total === 7, "the sizes do not arrive");
   for (const size of ["wide", "phone"]) await choosing(size);
   await withoutScripts();
+  for (const javaScriptEnabled of [true, false]) await unknownOwners(javaScriptEnabled);
   await copied();
 }

@@ -173,6 +173,10 @@ static void add_law(struct fc_row_builder *builder, const struct fc_fact_row *ju
             add_warning_mark(builder, unknown);
         else
             fc_row_add_remark(builder, jurisdiction->card.items[i]);
+    /* Such an offer passes a filter on the law, although its owners may be anywhere. */
+    if (builder->reader->asks_about_law &&
+        (builder->description->jurisdictions.unstated & (1U << FC_JURISDICTION_PARENT)))
+        add_warning_mark(builder, message(builder, "machines.owners_unstated"));
 }
 
 void fc_row_machine_line(struct fc_row_builder *builder, struct fc_fact_rows *rows)

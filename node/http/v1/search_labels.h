@@ -1,5 +1,5 @@
 /* Labels for the parts of a search, in the reader's language. A label names the filter, and never
- * the wish that has led to it: "Subject only to the law of: EU", not "No CLOUD Act". */
+ * the wish that has led to it: "No known legal ties outside: EU", not "No CLOUD Act". */
 #ifndef FC_NODE_HTTP_V1_SEARCH_LABELS_H
 #define FC_NODE_HTTP_V1_SEARCH_LABELS_H
 

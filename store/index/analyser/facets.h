@@ -123,8 +123,8 @@ struct fc_facet_definition {
       SYNTAX(.example = "US", .counts_unstated = true),                                            \
       .number = 20)                                                                                \
     X(JURISDICTION_ONLY, "jurisdiction-only", "",                                                  \
-      "countries, `EU` or `EEA`; it must be under no other country's law, and the provider's "     \
-      "seat and headquarters must be stated",                                                      \
+      "countries, `EU` or `EEA`; it must have no known legal tie to another country, and the "     \
+      "provider's seat and headquarters must be stated",                                           \
       SYNTAX(.example = "EEA", .read = read_countries, .is_strict = true, .counts_unstated = true, \
              .values = "EU, EEA, FR, DE, ..., Italia, Polska"),                                    \
       .number = 21, .form = FC_FACET_AS_SET)                                                       \

@@ -132,4 +132,23 @@ CSV
     said 'Elm 7.*Attested: ISO.*27001$'
 }
 
-for part in ${PART:-marks columns named download terminal inherited}; do "$part"; done
+owners() {
+    import_offers <<'CSV'
+ID,Type,Title,Provider,Registered office,Headquarters,Parent companies,vCPU,Price
+fir,Service,Fir,Fir SA,FR,FR,,9,9 EUR/month
+oak,Service,Oak,Oak SA,FR,FR,none,9,10 EUR/month
+yew,Service,Yew,Yew SA,FR,FR,Yew AG (DE),9,11 EUR/month
+CSV
+    local european='vcpu:9 jurisdiction-only:EU'
+    finds "$european" "fir oak yew"
+    page /search "q=$european"
+    said 'No known legal ties outside: European Union'
+    rows "q=$european"
+    said 'Fir.*owners not stated'
+    lacks '\(Oak\|Yew\).*owners'
+    at_terminal 120 "$european"
+    said 'Fir.*owners not stated'
+    lacks '\(Oak\|Yew\).*owners'
+}
+
+for part in ${PART:-marks columns named download terminal inherited owners}; do "$part"; done
