@@ -127,8 +127,8 @@ static enum fc_exit find_columns(struct reader *reader)
 static const char *cell_text(const struct reader *reader, size_t row, size_t column)
 {
     const struct fc_cell *cell = fc_workbook_cell(reader->table, row, reader->columns[column]);
-    const char *text =
-        cell && cell->kind != FC_CELL_ERROR ? fc_workbook_text(reader->table, cell->text) : "";
+    const bool has_value = cell && cell->kind != FC_CELL_ERROR && cell->kind != FC_CELL_UNCLEAR;
+    const char *text = has_value ? fc_workbook_text(reader->table, cell->text) : "";
     const char *country = column == COUNTRY_COLUMN ? fc_country_find(fc_span_str(text)) : NULL;
     if (column == URL_COLUMN && cell && cell->link && !strchr(text, ':'))
         return fc_workbook_text(reader->table, cell->link);

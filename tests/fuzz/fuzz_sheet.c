@@ -1,4 +1,4 @@
-/* Any bytes as a sheet, and as the XML of an XLSX or ODS worksheet. */
+/* Any bytes as a sheet, and as the XML of an XLSX or ODS worksheet with its styles. */
 #include <stdlib.h>
 
 #include "node/formats/sheet/sheet.h"
@@ -51,7 +51,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         {"content.xml", bytes},
         {"xl/workbook.xml", fc_span_str("<sheet id='1'/>")},
         {"xl/_rels/workbook.xml.rels",
-         fc_span_str("<Relationship Id='1' Type='/worksheet' Target='/content.xml'/>")},
+         fc_span_str("<Relationship Id='1' Type='/worksheet' Target='/content.xml'/>"
+                     "<Relationship Id='2' Type='/styles' Target='/content.xml'/>")},
     };
     read_sheet(bytes);
     if (size > 0 && data[0] == '<') {

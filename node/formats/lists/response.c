@@ -1,6 +1,7 @@
 #include "node/formats/lists/response.h"
 
 #include "node/formats/input/archive.h"
+#include "node/formats/sheet/words/local.h"
 #include "node/formats/table/workbook.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
@@ -69,6 +70,15 @@ static enum fc_err add_json(struct fc_span text, struct fc_buf *out, struct fc_e
 
 /* -- tables ------------------------------------------------------------------------------------ */
 
+/* A mapping names the currency of its prices itself. Any other unit belongs to the value. */
+static const char *value_of(const struct fc_workbook *book, const struct fc_cell *cell)
+{
+    char currency[4];
+    if (cell->has_unit && fc_local_parse_currency(fc_span_str(fc_cell_unit(book, cell)), currency))
+        return fc_cell_number(book, cell);
+    return fc_workbook_text(book, cell->text);
+}
+
 static enum fc_err put_row(const struct fc_workbook *book, size_t index, struct fc_json *json,
                            struct fc_error *error)
 {
@@ -83,8 +93,11 @@ static enum fc_err put_row(const struct fc_workbook *book, size_t index, struct 
                                 "row %u has a value in column %s, but the first row has no heading "
                                 "there",
                                 row->number, fc_table_column_name(cell->column, column));
-        fc_json_text(json, fc_workbook_text(book, heading->text),
-                     fc_workbook_text(book, cell->text));
+        if (cell->kind == FC_CELL_UNCLEAR)
+            return fc_error_set(error, FC_E_FORMAT, "row %u, column %s: %s", row->number,
+                                fc_table_column_name(cell->column, column),
+                                fc_cell_problem(book, cell));
+        fc_json_text(json, fc_workbook_text(book, heading->text), value_of(book, cell));
     }
     fc_json_end(json);
     return FC_OK;

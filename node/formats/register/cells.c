@@ -46,6 +46,11 @@ static const char *read_text(const struct fc_register_sheet *sheet, struct fc_re
                                  "the cell shows an error or has no result: correct its formula");
         return NULL;
     }
+    if (cell->kind == FC_CELL_UNCLEAR) {
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "unclear_value", "%s",
+                                 fc_cell_problem(&sheet->book, cell));
+        return NULL;
+    }
     /* The list of offers has its own limits, in read_offers. */
     if (at.column != FC_REGISTER_OFFERS && strlen(text) > FC_REGISTER_TEXT_BYTES_MAX) {
         fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "too_large",
@@ -125,7 +130,7 @@ static void parse_day(const char *text, bool month_first, char out[FC_LOCAL_BYTE
 static struct parsed_days parse_days(const struct fc_workbook *book, const struct fc_cell *cell)
 {
     const char *text = fc_workbook_text(book, cell->text);
-    const double serial = cell->kind == FC_CELL_NUMBER ? strtod(text, NULL) : 0;
+    const double serial = cell->kind == FC_CELL_NUMBER && !cell->has_unit ? strtod(text, NULL) : 0;
     char converted[FC_SERIAL_DATE_BYTES];
     struct parsed_days days;
     if (serial >= FIRST_SERIAL && serial < LAST_SERIAL &&

@@ -102,13 +102,13 @@ static const char *read_cell(struct fc_sheet_reading *reading, enum fc_attribute
     const char *number = with_decimal_point(reading, attribute, cell, text);
     if (!number)
         return "";
-    const char *format = fc_sheet_format_unit_of(reading, cell), *unit = format[0] ? format : note;
+    const char *format = fc_sheet_format_unit_of(cell), *unit = format[0] ? format : note;
     struct fc_buf remarked = {0};
     if (is_unit && fc_attribute_read(attribute, fc_span_str(number), fc_span_str(unit)).is_known)
         return shown_text(model, attribute, number, unit);
-    fc_buf_text(&remarked, text);
-    if (fc_attribute_read(attribute, fc_span_str(text), fc_span_str("")).is_known)
-        fc_buf_format(&remarked, " (remark: %s)", unit);
+    fc_buf_format(&remarked, "%s%s%s", text, format[0] ? " " : "", format);
+    if (fc_attribute_read(attribute, fc_buf_span(&remarked), fc_span_str("")).is_known)
+        fc_buf_format(&remarked, " (remark: %s)", note);
     const char *kept = fc_sheet_adopt_buf(model, &remarked);
     if (strcmp(kept, fc_sheet_render_attribute(model, attribute)) == 0)
         return kept;
@@ -144,7 +144,8 @@ bool fc_sheet_apply_attribute(struct fc_sheet_reading *reading, enum fc_attribut
     struct fc_sheet_model *model = &reading->model;
     const char *old = fc_sheet_render_attribute(model, attribute), *text = "";
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next) {
-        const bool is_kept = strcmp(cell->text, old) == 0 && !cell->column->meaning.note[0];
+        const bool is_kept =
+            strcmp(cell->text, old) == 0 && !cell->column->meaning.note[0] && !cell->unit;
         if (!is_kept && fc_local_is_placeholder(cell->text))
             continue;
         const char *value = is_kept ? old : read_cell(reading, attribute, cell);

@@ -96,8 +96,9 @@ const char *fc_sheet_normalise_item(enum fc_sheet_field_id field,
 static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                         char out[FC_LOCAL_BYTES])
 {
-    double serial = strtod(cell->text, NULL);
-    return cell->kind == FC_CELL_NUMBER && serial >= 10000 && serial < 80000 &&
+    char *end;
+    const double serial = strtod(cell->text, &end);
+    return cell->kind == FC_CELL_NUMBER && !*end && serial >= 10000 && serial < 80000 &&
            fc_table_format_serial_date(serial, reading->book.epoch_1904, out);
 }
 
@@ -114,6 +115,17 @@ static unsigned required_convention(const struct fc_sheet_reading *reading,
                                                     : cell->column->convention;
 }
 
+/* Removes the zeros with which a format has padded a number. Returns any other text as it is. */
+static const char *without_padding(const char *text, char out[FC_LOCAL_BYTES])
+{
+    char *end;
+    const double number = strtod(text, &end);
+    if (end == text || *end)
+        return text;
+    (void)snprintf(out, FC_LOCAL_BYTES, "%.15g", number);
+    return out;
+}
+
 /* Parses `text`, which is all or part of the cell, as the date, size or price that `field` holds.
  * Returns its standard form, or NULL after reporting an error. */
 const char *fc_sheet_parse_date_or_number(struct fc_sheet_reading *reading,
@@ -121,24 +133,19 @@ const char *fc_sheet_parse_date_or_number(struct fc_sheet_reading *reading,
                                           enum fc_sheet_field_id field, const char *text)
 {
     const bool is_date = fc_sheet_fields[field].type == FC_VALUE_DATE;
-    char values[2][FC_LOCAL_BYTES], unpadded[32];
+    char values[2][FC_LOCAL_BYTES], unpadded[FC_LOCAL_BYTES];
     const struct fc_sheet_column *column = cell->column;
-
-    /* A numeric cell's text may be padded with zeros by its number format, so print the number
-     * again without them. */
-    (void)snprintf(unpadded, sizeof unpadded, "%.15g", strtod(cell->text, NULL));
 
     /* `heading.note` is the default unit, such as the MB of "Size (MB)". A unit that the cell's
      * number format shows takes precedence. */
     struct fc_heading heading = column->meaning;
     heading.field = field;
-    if (fc_local_is_size_unit(fc_sheet_format_unit_of(reading, cell)))
-        (void)snprintf(heading.note, sizeof heading.note, "%s",
-                       fc_sheet_format_unit_of(reading, cell));
+    if (fc_local_is_size_unit(fc_sheet_format_unit_of(cell)))
+        (void)snprintf(heading.note, sizeof heading.note, "%s", cell->unit);
 
-    unsigned valid =
-        fc_sheet_parse_both_ways(&heading, fc_sheet_layout_of(reading, cell->row)->language,
-                                 cell->kind == FC_CELL_NUMBER ? unpadded : text, values);
+    unsigned valid = fc_sheet_parse_both_ways(
+        &heading, fc_sheet_layout_of(reading, cell->row)->language,
+        cell->kind == FC_CELL_NUMBER ? without_padding(text, unpadded) : text, values);
     if (is_date && !valid && read_serial(reading, cell, values[0]))
         return fc_sheet_copy_text(&reading->model, fc_span_str(values[0]));
 

@@ -76,8 +76,9 @@ struct fc_sheet_cell {
     size_t row;                           /* in the workbook's rows */
     const char *text, *link;              /* `link` is the cell's hyperlink, or "" */
     enum fc_cell_kind kind;
-    /* Selects the text that the number format shows, such as "€". See fc_sheet_format_unit_of. */
-    uint8_t unit;
+    /* What its number format shows beside `text`, such as "€". It is NULL unless the field reads
+     * the two apart. See fc_sheet_format_unit_of. */
+    const char *unit;
     const char *published; /* in a report: the entry's value, to compare with; or NULL */
     /* Only in reports: the field that the problem is about, if `column` is NULL. */
     enum fc_sheet_field_id field;
@@ -173,10 +174,9 @@ static inline struct fc_sheet_cell fc_sheet_place_of_field(struct fc_sheet_readi
 }
 
 /* Returns the text that the cell's number format shows beside the number, such as "€", or "". */
-static inline const char *fc_sheet_format_unit_of(const struct fc_sheet_reading *reading,
-                                                  const struct fc_sheet_cell *cell)
+static inline const char *fc_sheet_format_unit_of(const struct fc_sheet_cell *cell)
 {
-    return fc_workbook_text(&reading->book, reading->book.units[cell->unit]);
+    return cell->unit ? cell->unit : "";
 }
 
 /* Finds a worksheet's row of headings and their language; returns how many fields it names. */
@@ -263,8 +263,7 @@ const char *fc_sheet_slot_language(const struct fc_sheet_reading *reading,
 bool fc_sheet_apply_cells(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                           const struct fc_sheet_slot *slot, const struct fc_sheet_cell *cells);
 
-/* Reports an error and returns false if the cell holds a formula's error, or text that an export
- * shortened. */
+/* Reports an error and returns false if the cell holds text that an export shortened. */
 bool fc_sheet_check_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell);
 
 /* Adds a heading to `changes`, unless it is there already. */

@@ -82,24 +82,6 @@ uint32_t fc_table_builder_add_text(struct fc_workbook_builder *builder, struct f
     return builder->err == FC_OK ? offset : 0;
 }
 
-uint32_t fc_table_builder_add_number(struct fc_workbook_builder *builder, double number,
-                                     int digits_min, int decimals_min)
-{
-    char text[64];
-    (void)snprintf(text, sizeof text, "%.15g", number);
-    const char *point = strchr(text, '.');
-    int decimals = point ? (int)strlen(point + 1) : 0;
-    decimals = decimals > decimals_min ? decimals : decimals_min;
-    /* Print the number again if it needs padding. A number in exponent notation is never padded. */
-    if ((digits_min > 1 || decimals_min > 0) && !strchr(text, 'e')) {
-        const int sign_len = text[0] == '-' ? 1 : 0;
-        const int point_len = decimals > 0 ? 1 : 0;
-        (void)snprintf(text, sizeof text, "%0*.*f", sign_len + digits_min + point_len + decimals,
-                       decimals, number);
-    }
-    return fc_table_builder_add_text(builder, fc_span_str(text));
-}
-
 uint32_t fc_table_builder_add_time(struct fc_workbook_builder *builder, double seconds)
 {
     char text[48];
@@ -109,20 +91,6 @@ uint32_t fc_table_builder_add_time(struct fc_workbook_builder *builder, double s
                              (int)(rounded / 60 % 60), (int)(rounded % 60));
     const size_t omitted = rounded % 60 == 0 ? strlen(":00") : 0;
     return fc_table_builder_add_text(builder, fc_span(text, (size_t)len - omitted));
-}
-
-uint8_t fc_table_builder_add_unit(struct fc_workbook_builder *builder, const char *text)
-{
-    struct fc_workbook *book = builder->book;
-    for (unsigned i = 1; i <= UINT8_MAX && text[0]; i++) {
-        if (!book->units[i]) {
-            book->units[i] = fc_table_builder_add_text(builder, fc_span_str(text));
-            return (uint8_t)i;
-        }
-        if (strcmp(fc_workbook_text(book, book->units[i]), text) == 0)
-            return (uint8_t)i;
-    }
-    return 0;
 }
 
 uint32_t fc_table_builder_add_link(struct fc_workbook_builder *builder, struct fc_span target)
@@ -226,7 +194,9 @@ void fc_table_builder_add_range(struct fc_workbook_builder *builder, struct fc_c
     if (builder->err != FC_OK || range.last_row < range.first_row ||
         range.last_column < range.first_column || (range.kind == FC_RANGE_MERGED && is_single))
         return;
-    if (fc_spill_room(builder->ranges, builder->range_count, builder->range_cap))
+    if (builder->range_count == FC_WORKBOOK_CELLS_MAX)
+        fail_too_large(builder);
+    else if (fc_spill_room(builder->ranges, builder->range_count, builder->range_cap))
         builder->ranges[builder->range_count++] = range;
     else
         builder->err = FC_E_NOMEM;
@@ -275,7 +245,7 @@ static size_t find_cell(const struct fc_workbook *book, const struct fc_workbook
 }
 
 /* Applies a range to one of the rows that it spans. Returns the number of cells that it removed or
- * gave a link, which apply_ranges() counts towards its limit on work. */
+ * examined, which apply_ranges() counts towards its limit on work. */
 typedef size_t apply_range_fn(struct fc_workbook_builder *builder,
                               const struct fc_cell_range *range, size_t row_index);
 
@@ -306,7 +276,19 @@ static size_t set_link(struct fc_workbook_builder *builder, const struct fc_cell
     const size_t from = find_cell(book, row, range->first_column);
     const size_t to = find_cell(book, row, range->last_column + 1);
     for (size_t i = from; i < to; i++)
-        book->cells[row->first + i].link = range->link;
+        book->cells[row->first + i].link = range->text;
+    return to - from;
+}
+
+static size_t check_format(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
+                           size_t row_index)
+{
+    struct fc_workbook *book = builder->book;
+    const struct fc_workbook_row *row = &book->rows[row_index];
+    const size_t from = find_cell(book, row, range->first_column);
+    const size_t to = find_cell(book, row, range->last_column + 1);
+    for (size_t i = from; i < to; i++)
+        builder->check_format(builder, &book->cells[row->first + i], range->text);
     return to - from;
 }
 
@@ -390,6 +372,7 @@ void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder)
     if (builder->book->worksheet_count > 0 && builder->range_count > 0) {
         apply_ranges(builder, FC_RANGE_MERGED, drop_covered, &steps_done);
         drop_empty_rows(builder->book);
+        apply_ranges(builder, FC_RANGE_FORMAT, check_format, &steps_done);
         apply_ranges(builder, FC_RANGE_LINK, set_link, &steps_done);
         apply_ranges(builder, FC_RANGE_TOTALS, mark_total, &steps_done);
         apply_ranges(builder, FC_RANGE_SUM, mark_labelled_total, &steps_done);

@@ -15,9 +15,10 @@ struct fc_cell_range {
         FC_RANGE_LINK,
         FC_RANGE_TOTALS, /* the total rows of a table */
         FC_RANGE_SUM,    /* a formula that sums up other cells */
+        FC_RANGE_FORMAT, /* conditional formatting that may apply another number format */
     } kind;
     uint32_t first_row, last_row, first_column, last_column;
-    uint32_t link; /* FC_RANGE_LINK: the text offset of the target */
+    uint32_t text; /* the offset of a link's target, or of a format's code */
 };
 
 struct fc_workbook_builder {
@@ -26,6 +27,10 @@ struct fc_workbook_builder {
     struct fc_buf scratch;        /* holds a text while it is being normalised */
     struct fc_cell_range *ranges; /* of the current worksheet */
     size_t range_count, range_cap;
+    /* Called for each cell in a range of the kind FC_RANGE_FORMAT. A reader that adds one sets it.
+     */
+    void (*check_format)(struct fc_workbook_builder *builder, struct fc_cell *cell,
+                         uint32_t format);
 };
 
 /* Frees the builder's own memory, but not the workbook. */
@@ -46,18 +51,8 @@ void fc_table_builder_append(struct fc_workbook_builder *builder, struct fc_buf 
 /* Normalises and stores text. Returns its offset, or 0 if it is empty or there was an error. */
 uint32_t fc_table_builder_add_text(struct fc_workbook_builder *builder, struct fc_span text);
 
-/* Stores a number as text and returns the offset. It is rounded to the 15 digits that spreadsheet
- * programs show, and padded with zeros to `digits_min` digits before the point and `decimals_min`
- * after it. */
-uint32_t fc_table_builder_add_number(struct fc_workbook_builder *builder, double number,
-                                     int digits_min, int decimals_min);
-
 /* Stores a time of day or a duration as "10:30" or "10:30:15", and returns the offset. */
 uint32_t fc_table_builder_add_time(struct fc_workbook_builder *builder, double seconds);
-
-/* Returns the index of `text` in the workbook's `units`, adding it if necessary. Returns 0 if the
- * text is empty or the table is full. */
-uint8_t fc_table_builder_add_unit(struct fc_workbook_builder *builder, const char *text);
 
 /* Starts a worksheet, which becomes the current one. `name` is the text offset of its name. */
 void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint32_t name,

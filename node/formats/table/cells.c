@@ -22,6 +22,28 @@ const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t ro
     return at < count && cells[at].column == column ? &cells[at] : NULL;
 }
 
+/* In the pool, a cell's text is followed by its number and its unit, or by its problem. */
+static const char *next_string(const char *text)
+{
+    return text + strlen(text) + 1;
+}
+
+const char *fc_cell_number(const struct fc_workbook *book, const struct fc_cell *cell)
+{
+    const char *text = fc_workbook_text(book, cell->text);
+    return cell->has_unit ? next_string(text) : text;
+}
+
+const char *fc_cell_unit(const struct fc_workbook *book, const struct fc_cell *cell)
+{
+    return cell->has_unit ? next_string(fc_cell_number(book, cell)) : "";
+}
+
+const char *fc_cell_problem(const struct fc_workbook *book, const struct fc_cell *cell)
+{
+    return next_string(fc_workbook_text(book, cell->text));
+}
+
 char *fc_table_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])
 {
     char reversed[FC_COLUMN_NAME_BYTES];

@@ -22,17 +22,21 @@ enum {
 
 enum fc_cell_kind {
     FC_CELL_TEXT,   /* also a date cell, in ISO 8601 */
-    FC_CELL_NUMBER, /* a numeric XLSX or ODS cell: its text has a decimal point and no grouping */
+    FC_CELL_NUMBER, /* a numeric XLSX or ODS cell: its number has a decimal point and no grouping */
     FC_CELL_ERROR,  /* "#REF!", or a formula without a result */
+    /* Its number format leaves open what it means. Its text is the stored value, and must not be
+     * imported: report fc_cell_problem instead. */
+    FC_CELL_UNCLEAR,
 };
 
 struct fc_cell {
-    /* Offsets for fc_workbook_text. The text is trimmed UTF-8 with LF line ends. `link` is the
-     * target of the cell's hyperlink, or 0. */
+    /* Offsets for fc_workbook_text. The text is what the cell shows, such as "99.95%", but not
+     * rounded. It is trimmed UTF-8 with LF line ends. `link` is the target of the cell's hyperlink,
+     * or 0. */
     uint32_t text, link;
     uint16_t column;
-    uint8_t kind; /* an fc_cell_kind */
-    uint8_t unit; /* index into the workbook's `units` */
+    uint8_t kind;  /* an fc_cell_kind */
+    bool has_unit; /* its number format shows text beside the number */
 };
 
 struct fc_workbook_row {
@@ -56,9 +60,6 @@ struct fc_workbook {
     size_t cell_count, cell_cap, row_count, row_cap;
     struct fc_worksheet worksheets[FC_WORKSHEETS_MAX];
     size_t worksheet_count;
-    /* Offsets of the texts that number formats show beside a number, such as "€" or "MB". Index 0
-     * means no unit. */
-    uint32_t units[UINT8_MAX + 1];
     uint64_t cell_bytes; /* total length of all cells' text */
     bool is_csv;
     bool epoch_1904;              /* serial dates count from 1904 instead of 1900 */
@@ -97,6 +98,15 @@ static inline bool fc_cell_is_formula(const char *text)
 
 /* Returns a cell, or NULL if it is empty. `row` is an index into `rows`. */
 const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column);
+
+/* Returns the text of a cell without its unit, such as "12.5" for "$12.50/month". */
+const char *fc_cell_number(const struct fc_workbook *book, const struct fc_cell *cell);
+
+/* Returns the words that a number format shows beside the number, such as "CAD/month", or "". */
+const char *fc_cell_unit(const struct fc_workbook *book, const struct fc_cell *cell);
+
+/* Returns why a cell is FC_CELL_UNCLEAR, and the remedy. */
+const char *fc_cell_problem(const struct fc_workbook *book, const struct fc_cell *cell);
 
 /* Writes "A", "B"... "AA" and returns `out`. */
 char *fc_table_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES]);

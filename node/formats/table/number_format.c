@@ -1,16 +1,8 @@
-/* An XLSX format code is a pattern such as #,##0.00 "€" or dd.mm.yyyy. These parts of its syntax
- * matter here:
- * - 0 is a digit that is always shown, and # is an optional one.
- * - Text in quotation marks, and a character after a backslash, are shown as they are.
- * - _x leaves a space as wide as x, and *x fills the cell with x.
- * - [$€-407] is a currency symbol with a locale.
- * - Other brackets hold a colour, a condition or elapsed time.
- * - A semicolon ends the pattern for positive numbers. */
 #include "node/formats/table/number_format.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "store/util/ascii.h"
 
@@ -24,71 +16,28 @@ static const struct {
 #include "locale_currencies.inc"
 };
 
-/* Takes the next item of a format code: a quotation, a part in brackets, a character with the
- * escape before it, or a plain character. */
-static struct fc_span take_item(const char **code)
-{
-    const char *start = *code, *close = NULL;
-    if (*start == '"' || *start == '[')
-        close = strchr(start + 1, *start == '"' ? '"' : ']');
-    size_t len = strchr("\\_*", *start) && start[1] ? 2 : 1;
-    while (((uint8_t)start[len] & 0xc0) == 0x80) /* UTF-8 continuation bytes */
-        len++;
-    *code = close ? close + 1 : start + len;
-    return fc_span(start, (size_t)(*code - start));
-}
-
-/* A format with a day or a year is a date. Any other with a colon, as in "h:mm" or "[h]:mm", is a
- * time. */
-static enum fc_number_kind kind_of(const char *code)
-{
-    enum fc_number_kind kind = FC_NUMBER_PLAIN;
-    while (*code) {
-        const struct fc_span item = take_item(&code);
-        if (item.len == 1 && strchr("dDyY", item.data[0]))
-            return FC_NUMBER_DATE;
-        /* `code` already points past the item, so this looks for a colon that follows it. */
-        if ((item.len == 1 || item.data[0] == '[') && *code == ':')
-            kind = FC_NUMBER_TIME;
-    }
-    return kind;
-}
-
-/* Returns the fixed number of decimals, such as 2 for "0.00". Returns 0 for a format that shows
- * more than digits. */
-static uint8_t decimals_of(const char *code)
-{
-    code += strspn(code, "#,0");
-    const size_t zeros = *code == '.' ? strspn(code + 1, "0") : 0;
-    return zeros > 0 && zeros < PADDING_DIGITS && !code[1 + zeros] ? (uint8_t)zeros : 0;
-}
-
-struct fc_number_format fc_number_format_parse(const char *code)
-{
-    struct fc_number_format format = {.kind = kind_of(code), .decimals = decimals_of(code)};
-    /* Leading zeros count as padding only if the code is nothing but a number, such as "000" or
-     * "00.00". */
-    const size_t zeros = strspn(code, "0");
-    if (zeros < PADDING_DIGITS && (!code[zeros] || format.decimals > 0))
-        format.digits = (uint8_t)zeros;
-    return format;
-}
-
-struct fc_number_format fc_number_format_built_in(unsigned id)
-{
-    if ((id >= 14 && id <= 17) || id == 22)
-        return (struct fc_number_format){.kind = FC_NUMBER_DATE};
-    if ((id >= 18 && id <= 21) || id == 45 || id == 46)
-        return (struct fc_number_format){.kind = FC_NUMBER_TIME};
-    /* Format 2 is "0.00", and format 4 is "#,##0.00". */
-    return (struct fc_number_format){.decimals = id == 2 || id == 4 ? 2 : 0};
-}
-
-/* A unit, such as "€/month", while it is being assembled. */
-struct unit_text {
-    char bytes[FC_UNIT_BYTES];
-    size_t len; /* FC_UNIT_BYTES if the text overflowed */
+/* A string that is being written to an array of FC_SHOWN_BYTES. */
+struct text {
+    char *bytes;
+    size_t len;
 };
+
+static void append(struct text *text, struct fc_span piece)
+{
+    if (piece.len > 0 && text->len + piece.len < FC_SHOWN_BYTES) {
+        memcpy(text->bytes + text->len, piece.data, piece.len);
+        text->len += piece.len;
+    }
+    text->bytes[text->len] = '\0';
+}
+
+static void append_literals(struct text *text, struct fc_span code)
+{
+    while (code.len > 0)
+        append(text, fc_format_code_literal(fc_format_code_take(&code)));
+}
+
+/* -- the unit ---------------------------------------------------------------------------------- */
 
 /* The length of the sign, bracket or kind of space with which `text` starts. */
 static size_t filler_length(struct fc_span text)
@@ -101,25 +50,16 @@ static size_t filler_length(struct fc_span text)
 }
 
 /* Appends text, with one space for each run of fillers. */
-static void append_words(struct unit_text *unit, struct fc_span text)
+static void append_words(struct text *unit, struct fc_span words)
 {
-    while (text.len > 0 && unit->len < FC_UNIT_BYTES) {
-        const size_t filler = filler_length(text);
+    while (words.len > 0) {
+        const size_t filler = filler_length(words);
         if (filler == 0)
-            unit->bytes[unit->len++] = (char)text.data[0];
+            append(unit, fc_span_head(words, 1));
         else if (unit->len > 0 && unit->bytes[unit->len - 1] != ' ')
-            unit->bytes[unit->len++] = ' ';
-        text = fc_span_from(text, filler > 0 ? filler : 1);
+            append(unit, fc_span_str(" "));
+        words = fc_span_from(words, filler > 0 ? filler : 1);
     }
-}
-
-/* Copies the trimmed unit to `out`. A unit that overflowed is written as "". */
-static void write_unit(const struct unit_text *unit, char out[FC_UNIT_BYTES])
-{
-    const struct fc_span text =
-        fc_ascii_trim(fc_span(unit->bytes, unit->len < FC_UNIT_BYTES ? unit->len : 0));
-    memcpy(out, text.data, text.len);
-    out[text.len] = '\0';
 }
 
 /* Returns the currency code for a symbol with a locale, such as "$-1009" or "kr-sv-SE", or just the
@@ -128,7 +68,9 @@ static struct fc_span currency_of(struct fc_span symbol_and_locale)
 {
     struct fc_span locale = symbol_and_locale;
     const struct fc_span symbol = fc_span_take(&locale, '-');
-    char delimited_symbol[FC_UNIT_BYTES], id[8];
+    char delimited_symbol[16], id[8];
+    if (symbol.len == 0 || symbol.len + sizeof "||" > sizeof delimited_symbol)
+        return symbol;
     (void)snprintf(delimited_symbol, sizeof delimited_symbol, "|%.*s|", (int)symbol.len,
                    (const char *)symbol.data);
 
@@ -148,46 +90,212 @@ static struct fc_span currency_of(struct fc_span symbol_and_locale)
     return symbol;
 }
 
-/* Returns the literal text that one item of a format code displays. The result is empty for an item
- * that has none, such as a digit placeholder or a colour. */
-static struct fc_span literal_of(struct fc_span item)
+static void append_unit(struct text *unit, struct fc_span code, const char *currency)
 {
-    const uint8_t first = item.data[0];
-    if (first == '"' && item.len >= 2)
-        return fc_span(item.data + 1, item.len - 2);
-    if (first == '[' && item.len >= 3 && item.data[1] == '$')
-        return currency_of(fc_span(item.data + 2, item.len - 3));
-    if (first == '\\')
-        return fc_span_from(item, 1);
-    /* Of the unquoted characters, only "$", spaces and non-ASCII ones such as "€" count as text. */
-    return fc_span_head(item, first == '$' || first == ' ' || first >= 0x80 ? item.len : 0);
-}
-
-void fc_number_format_unit(const char *code, char out[FC_UNIT_BYTES])
-{
-    struct unit_text unit = {.len = 0};
-    while (*code && *code != ';')
-        append_words(&unit, literal_of(take_item(&code)));
-    write_unit(&unit, out);
-}
-
-void fc_number_format_displayed_unit(struct fc_span displayed, const char *currency,
-                                     char out[FC_UNIT_BYTES])
-{
-    struct unit_text unit = {.len = 0};
-    size_t start = 0, end = displayed.len;
-    while (start < displayed.len && !fc_ascii_digit(displayed.data[start]))
-        start++;
-    while (end > start && !fc_ascii_digit(displayed.data[end - 1]))
-        end--;
-    append_words(&unit, fc_span_head(displayed, start));
-    append_words(&unit, fc_span_from(displayed, end));
-    write_unit(&unit, out);
-    /* The symbol is taken to be the unit's first word: "$/month" becomes "CAD/month". */
-    if (currency[0]) {
-        unit.len = 0;
-        append_words(&unit, fc_span_str(currency));
-        append_words(&unit, fc_span_str(out + strcspn(out, " /")));
-        write_unit(&unit, out);
+    while (code.len > 0) {
+        const struct fc_span item = fc_format_code_take(&code);
+        struct fc_span words = fc_format_code_literal(item);
+        if (item.data[0] == '[' && words.len > 0)
+            words = currency[0] ? fc_span_str(currency)
+                                : currency_of(fc_span(item.data + 2, item.len - 3));
+        append_words(unit, words);
     }
+}
+
+static void write_unit(const struct fc_format_section *section, const char *currency,
+                       struct fc_shown *out)
+{
+    struct text unit = {out->unit, 0};
+    append_unit(&unit, section->before, currency);
+    append_unit(&unit, section->after, currency);
+    if (unit.len > 0 && out->unit[unit.len - 1] == ' ')
+        out->unit[unit.len - 1] = '\0';
+}
+
+/* -- the number -------------------------------------------------------------------------------- */
+
+/* Moves the decimal point in the number's text. Multiplying would add binary noise. */
+static double scale(double value, int exponent)
+{
+    char text[FC_NUMBER_BYTES];
+    if (exponent == 0 || !isfinite(value))
+        return value;
+    (void)snprintf(text, sizeof text, "%.14e", value);
+    char *power = strchr(text, 'e') + 1;
+    (void)snprintf(power, sizeof text - (size_t)(power - text), "%ld",
+                   strtol(power, NULL, 10) + exponent);
+    return strtod(text, NULL);
+}
+
+static void append_zeros(struct text *text, size_t present, size_t wanted)
+{
+    for (; present < wanted && wanted < PADDING_DIGITS; present++)
+        append(text, fc_span_str("0"));
+}
+
+/* A number in exponent notation is never padded. */
+static void append_padded(struct text *text, const char *number,
+                          const struct fc_format_section *section)
+{
+    const bool is_padded = !strchr(number, 'e');
+    const char *point = strchr(number, '.'), *digits = number + (number[0] == '-');
+    append(text, fc_span(number, (size_t)(digits - number)));
+    if (is_padded)
+        append_zeros(text, strcspn(digits, "."), section->digits);
+    append(text, fc_span_str(digits));
+    if (!is_padded || section->decimals == 0 || section->decimals >= PADDING_DIGITS)
+        return;
+    append(text, fc_span_str(point ? "" : "."));
+    append_zeros(text, point ? strlen(point + 1) : 0, section->decimals);
+}
+
+/* Whether the text before a number has a minus sign, and not the hyphen of "DS-". */
+static bool has_minus(const char *text)
+{
+    for (const char *at = text; *at; at++)
+        if ((*at == '-' || strncmp(at, "\u2212", strlen("\u2212")) == 0) &&
+            (at == text || !fc_ascii_alnum((uint8_t)at[-1])))
+            return true;
+    return false;
+}
+
+/* A negative number keeps its sign even if the format has only brackets or a colour for it. The
+ * dash that accounting formats show for zero is no sign. */
+static void show_number(const struct fc_format_section *section, double value, const char *currency,
+                        struct fc_shown *out)
+{
+    struct text text = {out->text, 0};
+    append_literals(&text, section->before);
+    const bool has_dash = has_minus(out->text);
+    if (has_dash && value > 0)
+        value = -value;
+    (void)snprintf(out->number, sizeof out->number, "%.15g", value == 0 ? 0 : value);
+    write_unit(section, currency, out);
+
+    const bool is_rearranged = value < 0 || has_dash || !out->unit[0];
+    if (is_rearranged)
+        text.len = 0;
+    append_padded(&text, out->number, section);
+    if (!is_rearranged) {
+        append_literals(&text, section->after);
+    } else if (out->unit[0]) {
+        append(&text, fc_span_str(" "));
+        append(&text, fc_span_str(out->unit));
+    }
+}
+
+/* Fills the placeholders from the right. The first one takes all the digits that are left over. */
+static void show_pattern(const struct fc_format_section *section, double value,
+                         struct fc_shown *out)
+{
+    struct text text = {out->text, 0};
+    char number[FC_NUMBER_BYTES];
+    size_t places = 0;
+    (void)snprintf(number, sizeof number, "%.15g", value);
+    struct fc_span digits = fc_span_str(number);
+    for (struct fc_span rest = section->code; rest.len > 0;)
+        places += fc_format_code_is_placeholder(fc_format_code_take(&rest));
+    if (places == 0 || !fc_span_is_made_of(digits, "0123456789")) {
+        out->kind = FC_SHOWN_UNCLEAR;
+        return;
+    }
+    for (struct fc_span rest = section->code; rest.len > 0;) {
+        const struct fc_span item = fc_format_code_take(&rest);
+        if (!fc_format_code_is_placeholder(item)) {
+            append(&text, fc_format_code_literal(item));
+        } else if (digits.len > --places) {
+            append(&text, fc_span_head(digits, digits.len - places));
+            digits = fc_span_from(digits, digits.len - places);
+        } else if (item.data[0] == '0') {
+            append(&text, item);
+        }
+    }
+}
+
+/* Hiding zeros is the usual way to leave a formula's cell empty. */
+static void show_literal(const struct fc_format_section *section, double value,
+                         struct fc_shown *out)
+{
+    append_literals(&(struct text){out->text, 0}, section->code);
+    if (value != 0 && fc_ascii_trim(fc_span_str(out->text)).len == 0)
+        out->kind = FC_SHOWN_HIDDEN;
+}
+
+static bool has_literals(struct fc_span code)
+{
+    while (code.len > 0)
+        if (fc_ascii_trim(fc_format_code_literal(fc_format_code_take(&code))).len > 0)
+            return true;
+    return false;
+}
+
+void fc_number_format_show(const char *code, double value, const char *currency,
+                           struct fc_shown *out)
+{
+    const struct fc_format_section general = {.kind = FC_FORMAT_NUMBER};
+    const struct fc_format_section section =
+        code[0] ? fc_format_code_for_number(code, value) : general;
+    out->text[0] = out->number[0] = out->unit[0] = '\0';
+    out->kind = FC_SHOWN_UNCLEAR;
+    value = scale(value, section.exponent);
+    switch (isfinite(value) ? section.kind : FC_FORMAT_UNCLEAR) {
+    case FC_FORMAT_UNCLEAR:
+        break;
+    case FC_FORMAT_LITERAL:
+        out->kind = FC_SHOWN_AS_TEXT;
+        show_literal(&section, value, out);
+        break;
+    case FC_FORMAT_NUMBER:
+        out->kind = FC_SHOWN_AS_NUMBER;
+        show_number(&section, value, currency, out);
+        break;
+    case FC_FORMAT_PATTERN:
+        out->kind = FC_SHOWN_AS_TEXT;
+        show_pattern(&section, value, out);
+        break;
+    case FC_FORMAT_DATE:
+        out->kind = FC_SHOWN_AS_DATE;
+        break;
+    case FC_FORMAT_TIME:
+        out->kind = FC_SHOWN_AS_TIME;
+        break;
+    case FC_FORMAT_TEXT:
+        /* Programs disagree on whether a number gets the words of a format for text. */
+        if (has_literals(section.code))
+            break;
+        out->kind = FC_SHOWN_AS_NUMBER;
+        show_number(&general, value, "", out);
+        break;
+    }
+}
+
+bool fc_number_format_changes_text(const char *code, struct fc_format_section *section)
+{
+    if (!code[0] || !fc_format_code_for_text(code, section))
+        return false;
+    if (section->kind == FC_FORMAT_TEXT)
+        return has_literals(section->code);
+    return section->kind == FC_FORMAT_LITERAL || section->kind == FC_FORMAT_UNCLEAR;
+}
+
+/* The currency of the ids 5 to 8, 42 and 44, and the order in dates, depend on the reader's locale,
+ * so the codes here are only equivalent. The ids from 27 to 36 and from 50 on are those of East
+ * Asian and Thai locales. */
+const char *fc_number_format_built_in(unsigned long id)
+{
+    static const struct {
+        uint8_t first, last;
+        const char *code;
+    } formats[] = {
+        {0, 1, ""},      {2, 2, "0.00"},    {3, 3, ""},      {4, 4, "0.00"},   {5, 8, ""},
+        {9, 9, "0%"},    {10, 10, "0.00%"}, {11, 13, ""},    {14, 17, "ymd"},  {18, 21, "h:mm"},
+        {22, 22, "ymd"}, {23, 26, ""},      {27, 31, "ymd"}, {32, 35, "h:mm"}, {36, 36, "ymd"},
+        {37, 38, ""},    {39, 40, "0.00"},  {41, 42, ""},    {43, 44, "0.00"}, {45, 47, "h:mm"},
+        {48, 49, ""},    {50, 58, "ymd"},   {59, 62, ""},    {67, 68, "0%"},   {69, 70, ""},
+        {71, 74, "ymd"}, {75, 76, "h:mm"},  {77, 77, "ymd"}, {78, 80, "h:mm"}, {81, 81, "ymd"},
+    };
+    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++)
+        if (id >= formats[i].first && id <= formats[i].last)
+            return formats[i].code;
+    return FC_FORMAT_UNDEFINED;
 }

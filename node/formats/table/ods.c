@@ -4,15 +4,16 @@
  * rows are stored once, with a repeat count. */
 #include <stdlib.h>
 
-#include "node/formats/table/builder.h"
-#include "node/formats/table/number_format.h"
+#include "node/formats/table/formatted_cell.h"
+#include "node/formats/table/ods_styles.h"
 #include "node/formats/table/zip_package.h"
-#include "store/util/crypto.h"
 
 struct ods_reader {
     struct fc_workbook_builder *builder;
-    struct fc_hash style;        /* the hashed name of the style being defined */
-    struct fc_buf hidden_styles; /* the hashed names of the styles that hide a table */
+    struct fc_ods_styles styles;
+    /* A cell without a style has its row's default, or else its column's. */
+    fc_ods_style_name column_styles[FC_WORKSHEET_COLUMNS_MAX], row_style, cell_style;
+    uint32_t styled_columns; /* the number of columns that the table has declared */
     /* The position of the current cell, and the repeat counts of the current row and cell. */
     uint32_t row, column, rows_repeated, columns_repeated;
     unsigned paragraphs;      /* the number of paragraphs read in the current cell */
@@ -20,10 +21,14 @@ struct ods_reader {
     unsigned skipped_depth;   /* open elements within a skipped element, including itself */
     bool in_cell;
     bool is_uncalculated; /* the cell has a formula, and no value in its attributes */
-    bool is_percentage;
-    char currency[FC_UNIT_BYTES]; /* the cell's currency attribute, or "" */
-    struct fc_cell cell;          /* the current cell; `cell.text` stays 0 until a value is found */
-    struct fc_buf text;           /* the cell's displayed text */
+    bool is_string, is_percentage;
+    double value;             /* of a numeric cell */
+    char currency[4];         /* the cell's currency attribute, or "" */
+    struct fc_cell cell;      /* the current cell; `cell.text` stays 0 until a value is found */
+    struct fc_buf text;       /* the cell's displayed text */
+    struct fc_buf code;       /* a format code that is made from that text */
+    uint32_t inferred_format; /* the last such code that was stored */
+    size_t hidden_zeros;
 };
 
 static bool equals(const char *a, const char *b)
@@ -52,23 +57,27 @@ static uint32_t store_text(struct ods_reader *reader, const char *text)
     return fc_table_builder_add_text(reader->builder, fc_span_str(text));
 }
 
-/* Style names have any length, so they are compared by their hashes. */
-static struct fc_hash hash_style_name(const char *name)
+static fc_ods_style_name style_attribute(const char **attributes, const char *name)
 {
-    return fc_hash("fedcat.ods.style", fc_span_str(name));
+    return fc_ods_styles_name(fc_package_attribute(attributes, name));
 }
 
-/* Starts a worksheet, which ODS calls a table. A table is hidden if its style has display="false".
- * The styles come earlier in the file, and start_element() has collected the hiding ones. */
+/* Starts a worksheet, which ODS calls a table. */
 static void start_table(struct ods_reader *reader, const char **attributes)
 {
-    const struct fc_hash style = hash_style_name(fc_package_attribute(attributes, "style-name"));
-    bool hidden = false;
-    for (size_t at = 0; at < reader->hidden_styles.len; at += sizeof style.b)
-        hidden = hidden || memcmp(reader->hidden_styles.data + at, style.b, sizeof style.b) == 0;
     fc_table_builder_begin_worksheet(
-        reader->builder, store_text(reader, fc_package_attribute(attributes, "name")), hidden);
+        reader->builder, store_text(reader, fc_package_attribute(attributes, "name")),
+        fc_ods_styles_hides_table(&reader->styles, style_attribute(attributes, "style-name")));
     reader->row = 1;
+    reader->styled_columns = 0;
+}
+
+static void start_columns(struct ods_reader *reader, const char **attributes)
+{
+    const fc_ods_style_name style = style_attribute(attributes, "default-cell-style-name");
+    for (uint32_t left = count_attribute(attributes, "number-columns-repeated");
+         left > 0 && reader->styled_columns < FC_WORKSHEET_COLUMNS_MAX; left--)
+        reader->column_styles[reader->styled_columns++] = style;
 }
 
 /* Converts an ISO 8601 duration such as "PT10H30M00S" to seconds. */
@@ -102,6 +111,7 @@ static void read_typed_value(struct ods_reader *reader, const char **attributes)
     const char *number = fc_package_attribute(attributes, "value");
     if (equals(type, "string")) {
         reader->cell.text = store_text(reader, fc_package_attribute(attributes, "string-value"));
+        reader->is_string = true;
     } else if (equals(type, "boolean") && boolean[0]) {
         reader->cell.text =
             store_text(reader, equals(boolean, "true") || equals(boolean, "1") ? "TRUE" : "FALSE");
@@ -113,8 +123,7 @@ static void read_typed_value(struct ods_reader *reader, const char **attributes)
         reader->cell.text = fc_table_builder_add_text(
             reader->builder, fc_span(date, midnight ? (size_t)(midnight - date) : strlen(date)));
     } else if (number[0]) {
-        reader->cell.text =
-            fc_table_builder_add_number(reader->builder, strtod(number, NULL), 0, 0);
+        reader->value = strtod(number, NULL);
         reader->cell.kind = FC_CELL_NUMBER;
         reader->is_percentage = equals(type, "percentage");
         (void)snprintf(reader->currency, sizeof reader->currency, "%s",
@@ -139,11 +148,14 @@ static void start_cell(struct ods_reader *reader, const char **attributes)
     const char *formula = strchr(fc_package_attribute(attributes, "formula"), '='); /* "of:=..." */
     reader->cell = (struct fc_cell){.kind = is_error(attributes) ? FC_CELL_ERROR : FC_CELL_TEXT};
     reader->is_uncalculated = formula != NULL;
+    reader->is_string = false;
     if (formula)
         reader->cell.link = fc_table_builder_add_formula(reader->builder, reader->row,
                                                          reader->column, fc_span_str(formula + 1));
     if (reader->cell.kind != FC_CELL_ERROR)
         read_typed_value(reader, attributes);
+    if (reader->cell.text || reader->cell.kind == FC_CELL_NUMBER)
+        reader->cell_style = style_attribute(attributes, "style-name");
 
     reader->columns_repeated = count_attribute(attributes, "number-columns-repeated");
     /* A cell that is not merged gives a range of one cell, which the builder ignores. */
@@ -212,63 +224,98 @@ static void start_element(void *ctx, const char *name, const char **attributes)
         start_cell(reader, attributes);
     } else if (equals(name, "table-row")) {
         reader->rows_repeated = count_attribute(attributes, "number-rows-repeated");
+        reader->row_style = style_attribute(attributes, "default-cell-style-name");
         reader->column = 0;
+    } else if (equals(name, "table-column")) {
+        start_columns(reader, attributes);
     } else if (equals(name, "table")) {
         start_table(reader, attributes);
-    } else if (equals(name, "style")) {
-        reader->style = hash_style_name(fc_package_attribute(attributes, "name"));
-    } else if (equals(name, "table-properties") &&
-               equals(fc_package_attribute(attributes, "display"), "false")) {
-        fc_table_builder_append(reader->builder, &reader->hidden_styles,
-                                fc_span(reader->style.b, sizeof reader->style.b));
+    } else {
+        fc_ods_styles_start(&reader->styles, name, attributes);
     }
 }
 
-/* A number that is shown as "007" or "1,10" keeps those zeros: the displayed text replaces the
- * typed value if it is a plain number and equal to it. */
-static void keep_zeros(struct ods_reader *reader)
+static struct fc_ods_format format_at(struct ods_reader *reader, uint32_t column)
 {
-    char shown[40] = "";
-    if (reader->text.len == 0 || reader->text.len >= sizeof shown)
-        return;
-    memcpy(shown, reader->text.data, reader->text.len);
-    char *end = shown + strspn(shown, "0123456789");
-    if (end > shown && (*end == ',' || *end == '.')) {
-        *end++ = '.';
-        end += strspn(end, "0123456789");
-    }
-    if (!*end && strtod(shown, NULL) ==
-                     strtod(fc_workbook_text(reader->builder->book, reader->cell.text), NULL))
-        reader->cell.text = store_text(reader, shown);
+    fc_ods_style_name style = reader->cell_style ? reader->cell_style : reader->row_style;
+    if (!style && column < reader->styled_columns)
+        style = reader->column_styles[column];
+    return fc_ods_styles_format(&reader->styles, style);
 }
 
-static void read_unit(struct ods_reader *reader)
+/* Reads a number by the text that the file has saved as its display. */
+static struct fc_cell cell_as_displayed(struct ods_reader *reader)
 {
-    char unit[FC_UNIT_BYTES];
-    fc_number_format_displayed_unit(fc_buf_span(&reader->text), reader->currency, unit);
-    reader->cell.unit =
-        reader->is_percentage ? 0 : fc_table_builder_add_unit(reader->builder, unit);
+    struct fc_workbook_builder *builder = reader->builder;
+    fc_buf_clear(&reader->code);
+    if (!fc_ods_data_style_infer(fc_buf_span(&reader->text), reader->value, reader->is_percentage,
+                                 reader->currency, &reader->code))
+        return fc_formatted_cell_unclear(builder, reader->value,
+                                         "it shows another number than it holds");
+    if (reader->code.failed && builder->err == FC_OK)
+        builder->err = FC_E_NOMEM;
+    const struct fc_span code = fc_buf_span(&reader->code);
+    if (!fc_span_eq(code, fc_span_str(fc_workbook_text(builder->book, reader->inferred_format))))
+        reader->inferred_format = fc_formatted_cell_add_code(builder, code);
+    return fc_formatted_cell_of_number(builder, reader->value, reader->inferred_format,
+                                       reader->currency);
 }
 
-/* Stores the cell in each column that it repeats in, unless it is `covered` by a merged cell. */
-static void end_cell(struct ods_reader *reader, bool covered)
+/* A string's paragraphs are formatted already, but the value in its attribute is not. */
+static struct fc_cell formatted_cell(struct ods_reader *reader, struct fc_ods_format format)
 {
-    reader->in_cell = false;
-    if (reader->cell.kind == FC_CELL_NUMBER) {
-        keep_zeros(reader);
-        read_unit(reader);
+    struct fc_cell cell;
+    if (reader->is_string)
+        cell = fc_formatted_cell_of_text(reader->builder, reader->cell.text, format.code);
+    else if (format.is_incomplete && (reader->text.len > 0 || !format.code))
+        cell = cell_as_displayed(reader);
+    else
+        cell = fc_formatted_cell_of_number(reader->builder, reader->value, format.code,
+                                           reader->currency);
+    cell.link = reader->cell.link;
+    return cell;
+}
+
+/* Stores the cell in each column that it repeats in. These may have different styles. */
+static void add_formatted_cells(struct ods_reader *reader)
+{
+    struct fc_ods_format last = {0};
+    struct fc_cell cell = {0};
+    for (uint32_t i = 0; i < reader->columns_repeated && reader->builder->err == FC_OK; i++) {
+        const struct fc_ods_format format = format_at(reader, reader->column + i);
+        if (i == 0 || format.code != last.code || format.is_incomplete != last.is_incomplete)
+            cell = formatted_cell(reader, format);
+        /* Hidden zeros count towards the limit on cells, since they take as long. */
+        if (!cell.text && ++reader->hidden_zeros > FC_WORKBOOK_CELLS_MAX)
+            fc_table_builder_fail_damaged(reader->builder, "it repeats too many hidden zeros");
+        last = format;
+        fc_table_builder_add_cell(reader->builder, reader->row, reader->column + i, cell);
     }
+}
+
+static void add_plain_cells(struct ods_reader *reader)
+{
     /* If the attributes gave no value, use the displayed text. A formula that has neither was never
      * calculated. */
     if (reader->is_uncalculated && !reader->cell.text && reader->paragraphs == 0)
         reader->cell = fc_table_builder_uncalculated(reader->builder, reader->cell.link);
     if (!reader->cell.text)
         reader->cell.text = fc_table_builder_add_text(reader->builder, fc_buf_span(&reader->text));
+    for (uint32_t i = 0;
+         reader->cell.text && i < reader->columns_repeated && reader->builder->err == FC_OK; i++)
+        fc_table_builder_add_cell(reader->builder, reader->row, reader->column + i, reader->cell);
+}
 
-    if (reader->cell.text && !covered)
-        for (uint32_t i = 0; i < reader->columns_repeated && reader->builder->err == FC_OK; i++)
-            fc_table_builder_add_cell(reader->builder, reader->row, reader->column + i,
-                                      reader->cell);
+/* Stores the cell, unless it is `covered` by a merged cell. */
+static void end_cell(struct ods_reader *reader, bool covered)
+{
+    const bool has_format =
+        reader->cell.kind == FC_CELL_NUMBER || (reader->is_string && reader->cell.text);
+    reader->in_cell = false;
+    if (!covered && has_format)
+        add_formatted_cells(reader);
+    else if (!covered)
+        add_plain_cells(reader);
     reader->column = advance(reader->column, reader->columns_repeated);
 }
 
@@ -304,6 +351,8 @@ static void end_element(void *ctx, const char *name)
         end_row(reader);
     else if (equals(name, "table"))
         fc_table_builder_end_worksheet(reader->builder);
+    else
+        fc_ods_styles_end(&reader->styles, name);
 }
 
 static void add_text(void *ctx, struct fc_span text)
@@ -311,15 +360,28 @@ static void add_text(void *ctx, struct fc_span text)
     struct ods_reader *reader = ctx;
     if (reader->paragraph_depth > 0 && reader->skipped_depth == 0)
         fc_table_builder_append(reader->builder, &reader->text, text);
+    else
+        fc_ods_styles_text(&reader->styles, text);
 }
 
 void fc_table_read_ods(struct fc_workbook_builder *builder, struct fc_span bytes)
 {
-    struct ods_reader reader = {.builder = builder};
+    struct ods_reader *reader = calloc(1, sizeof *reader);
     struct fc_package package = {.builder = builder, .zip = bytes};
-    const struct fc_package_events events = {&reader, start_element, end_element, add_text};
-    if (!fc_package_parse(&package, "content.xml", &events))
+    if (!reader) {
+        builder->err = FC_E_NOMEM;
+        return;
+    }
+    reader->builder = reader->styles.builder = builder;
+    (void)fc_package_parse(&package, "styles.xml",
+                           &(struct fc_package_events){&reader->styles, fc_ods_styles_start,
+                                                       fc_ods_styles_end, fc_ods_styles_text});
+    if (!fc_package_parse(
+            &package, "content.xml",
+            &(struct fc_package_events){reader, start_element, end_element, add_text}))
         fc_table_builder_fail_damaged(builder, "its content is missing");
-    fc_buf_finish(&reader.hidden_styles);
-    fc_buf_finish(&reader.text);
+    fc_ods_styles_finish(&reader->styles);
+    fc_buf_finish(&reader->text);
+    fc_buf_finish(&reader->code);
+    free(reader);
 }

@@ -6,9 +6,8 @@
  * worksheet that has a part of its own; it is read only to find its total rows. */
 #include <stdlib.h>
 
-#include "node/formats/table/builder.h"
-#include "node/formats/table/number_format.h"
-#include "node/formats/table/zip_package.h"
+#include "node/formats/table/formatted_cell.h"
+#include "node/formats/table/xlsx_styles.h"
 #include "store/util/ascii.h"
 #include "store/util/crypto.h"
 #include "store/util/hash_map.h"
@@ -16,14 +15,8 @@
 
 enum {
     PATH_BYTES = 512,
-    STYLES_MAX = 65536,
-    BUILT_IN_FORMATS = 164, /* number format ids below this are predefined */
-    TABLES_MAX = 1000,      /* in a worksheet; further ones are not examined */
-};
-
-struct style {
-    struct fc_number_format format;
-    uint8_t unit; /* index into the workbook's `units` */
+    RANGE_BYTES = sizeof "XFD1048576:XFD1048576",
+    TABLES_MAX = 1000, /* in a worksheet; further ones are not examined */
 };
 
 /* The state of reading one file. The XML callbacks of all parts share it. Names, paths and strings
@@ -49,12 +42,15 @@ struct xlsx_reader {
      * placeholder. */
     bool uncalculated;
 
-    /* The styles say how numbers are displayed. A cell refers to a style, and the style refers to a
-     * number format. Each element of `styles` is a copy of its element of `formats`. */
-    struct style formats[STYLES_MAX];
-    struct style styles[STYLES_MAX]; /* by a cell's `s` attribute */
-    size_t style_count;
-    bool in_cell_styles, in_phonetic; /* inside <cellXfs>; inside <rPh>, a pronunciation hint */
+    /* A cell without a style has its row's or its column's number format, as in LibreOffice. But
+     * Excel leaves out the style of a cell whose format is "General", wherever it is. */
+    bool is_from_excel;
+    struct fc_xlsx_styles styles;
+    uint32_t column_formats[FC_WORKSHEET_COLUMNS_MAX], row_format;
+    uint32_t styled_columns; /* <col> elements have covered those before this one */
+    bool row_has_format;
+    struct fc_buf conditional_ranges; /* of the current <conditionalFormatting> */
+    bool in_phonetic;                 /* inside <rPh>, a pronunciation hint */
 
     uint32_t *strings; /* the shared strings */
     size_t string_count, string_cap;
@@ -64,7 +60,7 @@ struct xlsx_reader {
     struct fc_buf *collecting; /* which of the two receives character data, or NULL */
     uint32_t row, column, next_column;
     char type[12]; /* the cell's `t` attribute; see value_of_cell() */
-    struct style style;
+    uint32_t format;
     bool has_value, has_formula; /* the element was present, even if it was empty */
 };
 
@@ -156,6 +152,8 @@ static void start_workbook(void *ctx, const char *name, const char **attributes)
     struct xlsx_reader *reader = ctx;
     if (equals(name, "workbookPr") && is_true(fc_package_attribute(attributes, "date1904"))) {
         reader->builder->book->epoch_1904 = true;
+    } else if (equals(name, "fileVersion")) {
+        reader->is_from_excel = equals(fc_package_attribute(attributes, "appName"), "xl");
     } else if (equals(name, "calcPr")) {
         reader->uncalculated = is_true(fc_package_attribute(attributes, "fullCalcOnLoad"));
     } else if (equals(name, "sheet") && reader->sheet_count <= FC_WORKSHEETS_MAX) {
@@ -166,32 +164,6 @@ static void start_workbook(void *ctx, const char *name, const char **attributes)
         reader->sheets[reader->sheet_count++].hidden =
             strcasestr(fc_package_attribute(attributes, "state"), "hidden") != NULL;
     }
-}
-
-static struct style style_of(struct xlsx_reader *reader, const char *code)
-{
-    char unit[FC_UNIT_BYTES] = "";
-    const struct fc_number_format format = fc_number_format_parse(code);
-    if (format.kind == FC_NUMBER_PLAIN)
-        fc_number_format_unit(code, unit);
-    return (struct style){format, fc_table_builder_add_unit(reader->builder, unit)};
-}
-
-/* Handles an element of the styles. <numFmt> defines a number format, and each <xf> in <cellXfs> is
- * a cell style that refers to one. A <numFmt> after the cell styles belongs to conditional
- * formatting, and is ignored. */
-static void start_style(void *ctx, const char *name, const char **attributes)
-{
-    struct xlsx_reader *reader = ctx;
-    unsigned long format =
-        strtoul(fc_package_attribute(attributes, "numFmtId"), NULL, 10) % STYLES_MAX;
-    const char *code = fc_package_attribute(attributes, "formatCode");
-    if (equals(name, "numFmt") && reader->style_count == 0)
-        reader->formats[format] = style_of(reader, code);
-    else if (equals(name, "cellXfs") || equals(name, "cellStyleXfs"))
-        reader->in_cell_styles = equals(name, "cellXfs");
-    else if (equals(name, "xf") && reader->in_cell_styles && reader->style_count < STYLES_MAX)
-        reader->styles[reader->style_count++] = reader->formats[format];
 }
 
 enum { ESCAPE_BYTES = sizeof "_x000D_" - 1 };
@@ -244,13 +216,14 @@ static const char *read_reference(const char *text, uint32_t *row, uint32_t *col
     return end;
 }
 
-/* Parses "A1" or "A1:C4" into `range`. */
+/* Parses the "A1" or "A1:C4" that the text starts with into `range`. */
 static bool read_range(const char *text, struct fc_cell_range *range)
 {
     const char *rest = read_reference(text, &range->first_row, &range->first_column);
     range->last_row = range->first_row;
     range->last_column = range->first_column;
-    return rest && (!*rest || read_reference(rest + 1, &range->last_row, &range->last_column));
+    return rest &&
+           (*rest != ':' || read_reference(rest + 1, &range->last_row, &range->last_column));
 }
 
 static void add_range(struct xlsx_reader *reader, const char **attributes,
@@ -291,7 +264,66 @@ static void add_link(struct xlsx_reader *reader, const char **attributes)
         link = fc_table_builder_add_text(reader->builder, fc_buf_span(&reader->value));
     }
     if (link)
-        add_range(reader, attributes, (struct fc_cell_range){.kind = FC_RANGE_LINK, .link = link});
+        add_range(reader, attributes, (struct fc_cell_range){.kind = FC_RANGE_LINK, .text = link});
+}
+
+/* Handles <cfRule>, which applies to a list of ranges such as "A1:A9 C1". */
+static void start_rule(struct xlsx_reader *reader, const char **attributes)
+{
+    struct fc_cell_range range = {.kind = FC_RANGE_FORMAT};
+    range.text = fc_xlsx_styles_conditional_format(&reader->styles,
+                                                   fc_package_attribute(attributes, "dxfId"));
+    struct fc_span rest = fc_buf_span(&reader->conditional_ranges);
+    while (range.text && rest.len > 0 && reader->builder->err == FC_OK) {
+        const struct fc_span text = fc_span_take(&rest, ' ');
+        if (text.len == 0 || text.len > RANGE_BYTES ||
+            !read_range((const char *)text.data, &range) || range.last_row < range.first_row ||
+            range.last_column < range.first_column)
+            return;
+        fc_table_builder_add_range(reader->builder, range);
+    }
+}
+
+static void start_conditional_formatting(struct xlsx_reader *reader, const char **attributes)
+{
+    const char *ranges = fc_package_attribute(attributes, "sqref");
+    fc_buf_clear(&reader->conditional_ranges);
+    fc_table_builder_append(reader->builder, &reader->conditional_ranges,
+                            fc_span(ranges, strlen(ranges) + 1));
+}
+
+/* Handles <col>, whose bounds count from 1. These elements come in order and do not overlap. */
+static void start_columns(struct xlsx_reader *reader, const char **attributes)
+{
+    const unsigned long first = strtoul(fc_package_attribute(attributes, "min"), NULL, 10);
+    const unsigned long last = strtoul(fc_package_attribute(attributes, "max"), NULL, 10);
+    const uint32_t format =
+        fc_xlsx_styles_format(&reader->styles, fc_package_attribute(attributes, "style"));
+    while (reader->styled_columns < last && reader->styled_columns < FC_WORKSHEET_COLUMNS_MAX) {
+        const uint32_t column = reader->styled_columns++;
+        reader->column_formats[column] = column + 1 >= first ? format : 0;
+    }
+}
+
+static void start_row(struct xlsx_reader *reader, const char **attributes)
+{
+    const uint32_t number = (uint32_t)strtoul(fc_package_attribute(attributes, "r"), NULL, 10);
+    reader->row = number ? number : reader->row + 1;
+    reader->next_column = 0;
+    reader->row_has_format = is_true(fc_package_attribute(attributes, "customFormat"));
+    reader->row_format =
+        fc_xlsx_styles_format(&reader->styles, fc_package_attribute(attributes, "s"));
+}
+
+/* `style` is the cell's attribute "s". */
+static uint32_t format_of_cell(const struct xlsx_reader *reader, const char *style)
+{
+    const bool inherits = !style[0] && !reader->is_from_excel;
+    if (inherits && reader->row_has_format)
+        return reader->row_format;
+    if (inherits && reader->column < reader->styled_columns)
+        return reader->column_formats[reader->column];
+    return fc_xlsx_styles_format(&reader->styles, style);
 }
 
 static void start_cell(struct xlsx_reader *reader, const char **attributes)
@@ -302,31 +334,10 @@ static void start_cell(struct xlsx_reader *reader, const char **attributes)
     (void)read_reference(fc_package_attribute(attributes, "r"), &reader->row, &reader->column);
     reader->next_column = reader->column + 1;
     (void)snprintf(reader->type, sizeof reader->type, "%s", fc_package_attribute(attributes, "t"));
-    reader->style =
-        /* The attribute "s" is the index of the style. The modulo keeps an invalid index within the
-         * array. */
-        reader->styles[strtoul(fc_package_attribute(attributes, "s"), NULL, 10) % STYLES_MAX];
+    reader->format = format_of_cell(reader, fc_package_attribute(attributes, "s"));
     reader->has_value = reader->has_formula = false;
     fc_buf_clear(&reader->value);
     fc_buf_clear(&reader->formula);
-}
-
-/* Converts a numeric cell. XLSX stores dates and times as numbers of days, so only the cell's
- * format tells them from other numbers. */
-static struct fc_cell value_of_number(struct xlsx_reader *reader, double number)
-{
-    enum { DAY_S = 24 * 60 * 60 };
-    char date[FC_SERIAL_DATE_BYTES];
-    const struct fc_number_format *format = &reader->style.format;
-    if (format->kind == FC_NUMBER_DATE &&
-        fc_table_format_serial_date(number, reader->builder->book->epoch_1904, date))
-        return (struct fc_cell){.text = store_text(reader, date)};
-    if (format->kind == FC_NUMBER_TIME && number >= 0)
-        return (struct fc_cell){.text = fc_table_builder_add_time(reader->builder, number * DAY_S)};
-    return (struct fc_cell){.text = fc_table_builder_add_number(reader->builder, number,
-                                                                format->digits, format->decimals),
-                            .kind = FC_CELL_NUMBER,
-                            .unit = reader->style.unit};
 }
 
 /* Converts the current cell according to its type: "s" is the index of a shared string, "b" a
@@ -341,7 +352,8 @@ static struct fc_cell value_of_cell(struct xlsx_reader *reader)
 
     if (equals(reader->type, "s") && reader->value.len > 0) {
         if (numeric && number >= 0 && number < (double)reader->string_count)
-            return (struct fc_cell){.text = reader->strings[(size_t)number]};
+            return fc_formatted_cell_of_text(reader->builder, reader->strings[(size_t)number],
+                                             reader->format);
         fc_table_builder_fail_damaged(reader->builder, "a cell refers to a missing string");
     }
     if (equals(reader->type, "b") && numeric)
@@ -349,10 +361,12 @@ static struct fc_cell value_of_cell(struct xlsx_reader *reader)
     /* A date at midnight is stored without its time. */
     if (equals(reader->type, "d") && strncmp(text + strlen("2026-03-01"), "T00:00:00", 9) == 0)
         reader->value.len = strlen("2026-03-01");
-    if (!numeric || (reader->type[0] && !equals(reader->type, "n")))
+    if (equals(reader->type, "e") || equals(reader->type, "d"))
         return (struct fc_cell){.text = store_string(reader),
                                 .kind = equals(reader->type, "e") ? FC_CELL_ERROR : FC_CELL_TEXT};
-    return value_of_number(reader, number);
+    if (!numeric || (reader->type[0] && !equals(reader->type, "n")))
+        return fc_formatted_cell_of_text(reader->builder, store_string(reader), reader->format);
+    return fc_formatted_cell_of_number(reader->builder, number, reader->format, "");
 }
 
 /* Stores the current cell. Formulas are never evaluated here: the cell gets the result that was
@@ -389,9 +403,7 @@ static void start_element(void *ctx, const char *name, const char **attributes)
         reader->collecting = &reader->formula;
         reader->has_formula = true;
     } else if (equals(name, "row")) {
-        uint32_t number = (uint32_t)strtoul(fc_package_attribute(attributes, "r"), NULL, 10);
-        reader->row = number ? number : reader->row + 1;
-        reader->next_column = 0;
+        start_row(reader, attributes);
     } else if (equals(name, "si")) {
         fc_buf_clear(&reader->value);
     } else if (equals(name, "rPh")) {
@@ -400,6 +412,12 @@ static void start_element(void *ctx, const char *name, const char **attributes)
         add_range(reader, attributes, (struct fc_cell_range){.kind = FC_RANGE_MERGED});
     } else if (equals(name, "hyperlink")) {
         add_link(reader, attributes);
+    } else if (equals(name, "col")) {
+        start_columns(reader, attributes);
+    } else if (equals(name, "conditionalFormatting")) {
+        start_conditional_formatting(reader, attributes);
+    } else if (equals(name, "cfRule")) {
+        start_rule(reader, attributes);
     }
 }
 
@@ -453,12 +471,9 @@ static void read_parts(struct xlsx_reader *reader)
                           &(struct fc_package_events){.ctx = reader, .start = start_workbook}))
         fc_table_builder_fail_damaged(reader->builder, "its list of worksheets is missing");
 
-    for (unsigned id = 0; id < BUILT_IN_FORMATS; id++)
-        reader->formats[id].format = fc_number_format_built_in(id);
     if (reader->styles_path)
-        (void)fc_package_parse(&reader->package,
-                               resolve_path(reader, workbook, reader->styles_path, path),
-                               &(struct fc_package_events){.ctx = reader, .start = start_style});
+        fc_xlsx_styles_read(&reader->styles, &reader->package,
+                            resolve_path(reader, workbook, reader->styles_path, path));
     if (reader->strings_path)
         (void)fc_package_parse(&reader->package,
                                resolve_path(reader, workbook, reader->strings_path, path),
@@ -468,7 +483,7 @@ static void read_parts(struct xlsx_reader *reader)
         read_relationships(reader, resolve_path(reader, workbook, reader->sheets[i].path, path));
         fc_table_builder_begin_worksheet(reader->builder, reader->sheets[i].name,
                                          reader->sheets[i].hidden);
-        reader->row = 0;
+        reader->row = reader->styled_columns = 0;
         if (!fc_package_parse(&reader->package, path, &cell_events))
             fc_table_builder_fail_damaged(reader->builder, "a worksheet is missing");
         read_tables(reader, path);
@@ -484,11 +499,13 @@ void fc_table_read_xlsx(struct fc_workbook_builder *builder, struct fc_span byte
         return;
     }
     reader->builder = builder;
+    builder->check_format = fc_formatted_cell_check_alternative;
     reader->package = (struct fc_package){.builder = builder, .zip = bytes};
     read_parts(reader);
     fc_hash_map_finish(&reader->targets);
     fc_spill_free(reader->strings, reader->string_cap * sizeof *reader->strings);
     fc_buf_finish(&reader->value);
     fc_buf_finish(&reader->formula);
+    fc_buf_finish(&reader->conditional_ranges);
     free(reader);
 }

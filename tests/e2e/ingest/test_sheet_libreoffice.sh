@@ -106,7 +106,7 @@ entry_has() { # ID TEXT...
     for text in "${@:2}"; do grep -qF -- "$text" "$1.json" || fail "$1 lacks $text: $(cat "$1.json")"; done
 }
 entry_has 007 '"CAD"' 1234.567 town.example/trees.csv 1500000 2026-03-31 '"10:30"' by-nc
-entry_has parks '"Parks"' '"SEK"' 12.5 'parks.csv#part' by-nc
+entry_has parks '"City Parks"' '"SEK"' 12.5 'parks.csv#part' by-nc
 entry_has wells '"Public wells"' '"EUR"' 0.004
 entry_has lamps '"DKK"' '"month"' '"TRUE"'
 entry_has bins '"EUR"' '"year"' 120

@@ -27,7 +27,7 @@ static const char *format_remark(struct fc_sheet_reading *reading, enum fc_sheet
                                  const struct fc_sheet_cell *cell)
 {
     static const char *const symbols[] = {"kr", "kr.", "Fr", "Fr.", "¥", "￥", NULL};
-    const struct fc_span shown = fc_ascii_trim(fc_span_str(fc_sheet_format_unit_of(reading, cell)));
+    const struct fc_span shown = fc_ascii_trim(fc_span_str(fc_sheet_format_unit_of(cell)));
     if (fc_sheet_fields[field].type != FC_VALUE_PRICE || fc_ascii_is_one_of(shown, symbols))
         return "";
     const struct fc_sheet_note note = fc_sheet_note_read(field, shown);

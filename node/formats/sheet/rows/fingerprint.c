@@ -70,7 +70,7 @@ static bool add_row(struct fc_hasher *hasher, struct fc_sheet_reading *reading, 
         fc_hasher_add(hasher, fc_span(place, sizeof place));
         add_text(hasher, fc_workbook_text(book, cell->text));
         add_text(hasher, cell->link ? fc_workbook_text(book, cell->link) : NULL);
-        add_text(hasher, cell->unit ? fc_workbook_text(book, book->units[cell->unit]) : NULL);
+        add_text(hasher, cell->has_unit ? fc_cell_unit(book, cell) : NULL);
     }
     return true;
 }

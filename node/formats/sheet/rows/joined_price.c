@@ -43,7 +43,7 @@ static enum fc_sheet_tax read_tax(struct fc_sheet_reading *reading)
 {
     const struct fc_sheet_cell *cell = reading->tax_cell;
     char rest[FC_PRICE_TEXT_BYTES];
-    if (!cell || fc_local_is_placeholder(cell->text) || !fc_sheet_check_readable(reading, cell))
+    if (!cell || fc_local_is_placeholder(cell->text))
         return FC_SHEET_TAX_UNSTATED;
     (void)snprintf(rest, sizeof rest, "%s", cell->text);
     const enum fc_sheet_tax tax = fc_price_words_take_tax(rest);
@@ -151,8 +151,8 @@ static void join_cap(struct fc_sheet_reading *reading, struct fc_sheet_cell *cap
                      enum fc_sheet_tax tax)
 {
     struct fc_sheet_price parts = {0};
-    if (cap->kind != FC_CELL_NUMBER && (!fc_sheet_split_price(fc_span_str(cap->text), &parts) ||
-                                        parts.unit[0] || parts.conditions.is_lowest))
+    if (!fc_sheet_split_price(fc_span_str(cap->text), &parts) || parts.unit[0] ||
+        parts.conditions.is_lowest)
         return;
     const char *amount = amount_of(reading, cap);
     const char *currency = parts.currency[0] ? parts.currency : text_of(reading, FC_COL_CURRENCY);

@@ -2,6 +2,7 @@
 
 #include "node/formats/sheet/rows/joined_price.h"
 #include "node/formats/sheet/service.h"
+#include "store/util/append.h"
 
 /* Two price columns are two plans, even if they have the same number. */
 static bool is_other_price(const struct fc_sheet_cell *a, const struct fc_sheet_cell *b)
@@ -16,6 +17,7 @@ static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **lis
 {
     for (; *list; list = &(*list)->next)
         if (strcmp((*list)->text, cell.text) == 0 && strcmp((*list)->link, cell.link) == 0 &&
+            strcmp(fc_sheet_format_unit_of(*list), fc_sheet_format_unit_of(&cell)) == 0 &&
             !is_other_price(*list, &cell))
             return;
     *list = fc_sheet_alloc(model, sizeof cell);
@@ -58,6 +60,61 @@ static void keep_tax_cell(struct fc_sheet_reading *reading, struct fc_sheet_cell
     }
 }
 
+/* Whether the column's reader takes a number and its unit apart. */
+static bool takes_unit(const struct fc_heading *meaning, const char *unit)
+{
+    const enum fc_sheet_value_type type = fc_sheet_fields[meaning->field].type;
+    if (meaning->field == FC_COL_ATTRIBUTE)
+        return fc_attributes[fc_attribute_named(fc_span_str(meaning->tag))].type ==
+               FC_ATTRIBUTE_QUANTITY;
+    return type == FC_VALUE_PRICE || (type == FC_VALUE_BYTES && fc_local_is_size_unit(unit));
+}
+
+static struct fc_sheet_cell cell_of(struct fc_sheet_reading *reading, size_t row,
+                                    const struct fc_cell *source)
+{
+    const struct fc_workbook *book = &reading->book;
+    const struct fc_sheet_column *column =
+        &fc_sheet_layout_of(reading, row)->columns[source->column];
+    struct fc_sheet_cell cell = {.column = column,
+                                 .row = row,
+                                 .text = fc_workbook_text(book, source->text),
+                                 .link = fc_workbook_text(book, source->link),
+                                 .kind = source->kind};
+    if (!source->has_unit || !column->is_imported)
+        return cell;
+    const char *number = fc_cell_number(book, source), *unit = fc_cell_unit(book, source);
+    if (takes_unit(&column->meaning, unit)) {
+        cell.text = number;
+        cell.unit = unit;
+    } else if (column->meaning.field == FC_COL_PLANS) {
+        /* Unlike the text that is shown, the unit says which currency a "$" is. */
+        struct fc_buf text = {0};
+        fc_buf_format(&text, "%s %s", number, unit);
+        cell.text = fc_sheet_adopt_buf(&reading->model, &text);
+    }
+    return cell;
+}
+
+/* Reports an error and returns false if the cell would be imported, but has no known value. */
+static bool check_value(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                        const struct fc_cell *source)
+{
+    if (!cell->column->is_imported && cell->column->price_part != FC_PRICE_PART_TAX)
+        return true;
+    if (cell->kind == FC_CELL_UNCLEAR)
+        fc_sheet_report(reading, cell, "unclear_value", false, "%s",
+                        fc_cell_problem(&reading->book, source));
+    else if (cell->kind == FC_CELL_ERROR)
+        fc_sheet_report(reading, cell, "cell_error", false,
+                        "its formula has no result (%.20s): correct it, or open the file in a "
+                        "spreadsheet program and save it again",
+                        cell->text);
+    else
+        return true;
+    return false;
+}
+
 /* Sorts a row's cells into their slots. Those that do not describe a distribution are also added to
  * `reading->merged`, which combines all rows of the offer. */
 static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *row)
@@ -68,12 +125,7 @@ static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *r
     for (size_t i = source->first; i < source->first + source->count; i++) {
         const struct fc_cell *source_cell = &book->cells[i];
         const struct fc_sheet_column *column = &layout->columns[source_cell->column];
-        struct fc_sheet_cell cell = {.column = column,
-                                     .row = row->index,
-                                     .text = fc_workbook_text(book, source_cell->text),
-                                     .link = fc_workbook_text(book, source_cell->link),
-                                     .kind = source_cell->kind,
-                                     .unit = source_cell->unit};
+        struct fc_sheet_cell cell = cell_of(reading, row->index, source_cell);
         if (book->is_csv && source_cell->column >= book->rows[layout->heading_row].width) {
             fc_sheet_report(reading, &cell, "invalid_offer", false,
                             "the row has more cells than there are headings: put text that "
@@ -81,6 +133,8 @@ static void collect_row(struct fc_sheet_reading *reading, struct fc_sheet_row *r
             return;
         }
 
+        if (!check_value(reading, &cell, source_cell))
+            continue;
         if (column->price_part == FC_PRICE_PART_TAX) {
             keep_tax_cell(reading, cell);
             continue;

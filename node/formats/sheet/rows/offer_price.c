@@ -4,10 +4,9 @@
 #include "node/formats/sheet/service.h"
 
 /* Reads what a cell's number format shows, such as "€/month". */
-static struct fc_sheet_note format_of(const struct fc_sheet_reading *reading,
-                                      const struct fc_sheet_cell *cell)
+static struct fc_sheet_note format_of(const struct fc_sheet_cell *cell)
 {
-    return fc_sheet_note_read(FC_COL_PRICE, fc_span_str(fc_sheet_format_unit_of(reading, cell)));
+    return fc_sheet_note_read(FC_COL_PRICE, fc_span_str(fc_sheet_format_unit_of(cell)));
 }
 
 /* Returns the cell of the price or the set-up fee, and splits its text into `parts`. Returns NULL
@@ -30,8 +29,8 @@ static const struct fc_sheet_cell *find_charge(struct fc_sheet_reading *reading,
 static void warn_of_unclear_format(struct fc_sheet_reading *reading,
                                    const struct fc_sheet_cell *price)
 {
-    const char *shown = fc_sheet_format_unit_of(reading, price);
-    if (format_of(reading, price).remark[0])
+    const char *shown = fc_sheet_format_unit_of(price);
+    if (format_of(price).remark[0])
         fc_sheet_report(reading, price, "unclear_value", true,
                         "the cell's format shows \"%s\", which names no one currency: add a column "
                         "\"Currency\" with a code such as SEK",
@@ -65,8 +64,9 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     /* The text counts only if it differs from the published price. */
     if (strcmp(price->text, fc_sheet_render_cell(&reading->model, node, field, "")) != 0)
         memcpy(currency, parts.currency, sizeof currency);
-    if (!currency_cell && !currency[0])
-        memcpy(currency, format_of(reading, price).currency, sizeof currency);
+    /* "Currency" says which dollar a "$" is, but cannot overrule any other symbol. */
+    if (!currency[0] && !(currency_cell && strchr(fc_sheet_format_unit_of(price), '$')))
+        memcpy(currency, format_of(price).currency, sizeof currency);
 
     const struct fc_sheet_note *note = &price->column->note;
     if (!currency[0] && (follows_heading(reading, node) || !note->unit[0]))
@@ -95,7 +95,7 @@ static const char *standard_unit(const char *text, char out[FC_LOCAL_BYTES])
 }
 
 /* Takes the price's unit from its text ("250 €/month"), else from the cell's format, else from the
- * heading ("Price (EUR/month)"). The first two count only if the price was edited. */
+ * heading ("Price (EUR/month)"). The text counts only if the price was edited. */
 static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
 {
     struct fc_sheet_price parts;
@@ -106,13 +106,13 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
     if (!price)
         return;
 
-    const struct fc_sheet_note format = format_of(reading, price);
+    const struct fc_sheet_note format = format_of(price);
     const char *unit = parts.unit;
-    if (!unit[0] && !unit_cell)
-        unit = format.unit;
     if (unit[0] &&
         strcmp(price->text, fc_sheet_render_cell(&reading->model, node, FC_COL_PRICE, "")) == 0)
         return;
+    if (!unit[0])
+        unit = format.unit;
     if (!unit[0] && !unit_cell && follows_heading(reading, node))
         unit = price->column->note.unit;
     if (!unit[0])
@@ -154,7 +154,7 @@ bool fc_sheet_price_suits_plan(struct fc_sheet_reading *reading, const struct fc
     const struct fc_sheet_cell *price = find_charge(reading, FC_COL_PRICE, &parts);
     if (!price)
         return true;
-    const struct fc_sheet_note format = format_of(reading, price), *heading = &price->column->note;
+    const struct fc_sheet_note format = format_of(price), *heading = &price->column->note;
     return has_currency_and_unit(plan, parts.currency, parts.unit) &&
            has_currency_and_unit(plan, format.currency, format.unit) &&
            has_currency_and_unit(plan, heading->currency, heading->unit);
@@ -166,7 +166,7 @@ static struct fc_sheet_conditions stated_conditions(struct fc_sheet_reading *rea
     struct fc_sheet_price parts;
     const struct fc_sheet_cell *price = find_charge(reading, FC_COL_PRICE, &parts);
     if (price && parts.conditions.tax == FC_SHEET_TAX_UNSTATED)
-        parts.conditions.tax = format_of(reading, price).tax;
+        parts.conditions.tax = format_of(price).tax;
     if (price && parts.conditions.tax == FC_SHEET_TAX_UNSTATED)
         parts.conditions.tax = price->column->note.tax;
     return parts.conditions;

@@ -223,17 +223,11 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_item *
 bool fc_sheet_check_readable(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
 {
     size_t len = strlen(cell->text), mark_len = strlen(FC_SHEET_CUT_MARK);
-    if (cell->kind == FC_CELL_ERROR)
-        fc_sheet_report(reading, cell, "cell_error", false,
-                        "its formula has no result (%.20s): correct it, or open the file in a "
-                        "spreadsheet program and save it again",
-                        cell->text);
-    else if (len > FC_SHEET_SHOWN_BYTES / 2 &&
-             strcmp(cell->text + len - mark_len, FC_SHEET_CUT_MARK) == 0)
-        fc_sheet_report(reading, cell, "not_editable", false,
-                        "the export shortened this cell: undo the edit, or replace all its text");
-    else
+    if (len <= FC_SHEET_SHOWN_BYTES / 2 ||
+        strcmp(cell->text + len - mark_len, FC_SHEET_CUT_MARK) != 0)
         return true;
+    fc_sheet_report(reading, cell, "not_editable", false,
+                    "the export shortened this cell: undo the edit, or replace all its text");
     return false;
 }
 

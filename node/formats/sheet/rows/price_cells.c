@@ -215,7 +215,7 @@ static struct fc_sheet_node *read_cell(struct fc_sheet_reading *reading,
     const struct fc_sheet_item item = item_of(reading, FC_COL_PRICE, cell);
     const struct fc_sheet_note *heading = &cell->column->note;
     const struct fc_sheet_note format =
-        fc_sheet_note_read(FC_COL_PRICE, fc_span_str(fc_sheet_format_unit_of(reading, cell)));
+        fc_sheet_note_read(FC_COL_PRICE, fc_span_str(fc_sheet_format_unit_of(cell)));
     const struct fc_sheet_statement *label = defaults->old ? fc_sheet_label(defaults->old) : NULL;
     struct fc_sheet_plan plan = {.name = label ? label->text : NULL};
     if (item.column_remark || fc_sheet_split_plan(model, cell->text, &plan).len > 0)

@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/table/number_format.h"
 #include "node/formats/table/workbook.h"
 #include "node/formats/table/zip_package.h"
 
@@ -159,35 +158,6 @@ static void an_ods_cell_gives_its_own_value(void **state)
                   "1|gourn:a|go|=…\n");
 }
 
-static void formats_give_their_units(void **state)
-{
-    static const char *const codes[][2] = {{"[$$-1009]#,##0.00", "CAD"},
-                                           {"[$$-en-AU]0", "AUD"},
-                                           {"[$$-C09]0", "AUD"},
-                                           {"[$$-1011009]0", "CAD"},
-                                           {"[$$-809]0", "$"},
-                                           {"[$€-1009]0", "€"},
-                                           {"#,##0.00\\ [$kr-41D];\\-0", "SEK"},
-                                           {"0 [$kr.-406]\" per month\"", "DKK per month"},
-                                           {"_-* #,##0.00\\ \"€\"_-", "€"},
-                                           {"[Red]0.00", ""}};
-    static const char *const displayed[][3] = {{"12,50\u00a0€", "", "€"},
-                                               {"12,- €/Monat", "", "€/Monat"},
-                                               {"($1,200.00)", "CAD", "CAD"},
-                                               {"1.25E+01", "", ""},
-                                               {"12 kr/år", "SEK", "SEK/år"}};
-    char unit[FC_UNIT_BYTES];
-    (void)state;
-    for (size_t i = 0; i < sizeof codes / sizeof codes[0]; i++) {
-        fc_number_format_unit(codes[i][0], unit);
-        assert_string_equal(unit, codes[i][1]);
-    }
-    for (size_t i = 0; i < sizeof displayed / sizeof displayed[0]; i++) {
-        fc_number_format_displayed_unit(fc_span_str(displayed[i][0]), displayed[i][1], unit);
-        assert_string_equal(unit, displayed[i][2]);
-    }
-}
-
 static void cells_are_read_as_they_were_typed(void **state)
 {
     (void)state;
@@ -266,7 +236,6 @@ int main(void)
         cmocka_unit_test(covered_cells_are_dropped),
         cmocka_unit_test(total_rows_are_marked),
         cmocka_unit_test(an_ods_cell_gives_its_own_value),
-        cmocka_unit_test(formats_give_their_units),
         cmocka_unit_test(cells_are_read_as_they_were_typed),
         cmocka_unit_test(each_encoding_gives_the_same),
         cmocka_unit_test(what_is_no_table_is_told),
