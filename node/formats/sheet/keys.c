@@ -404,16 +404,32 @@ static void check_new_offer(struct grouping *grouping, const struct fc_sheet_gro
  * certificate. */
 enum row_type { ROW_IGNORED, ROW_CONTINUATION, ROW_OFFER };
 
-/* In a sheet of machines a label is enough, because sums would make the largest machine of all. */
+/* Whether a row that starts with a label such as "Total" is an offer of that name after all. A sum
+ * has no URL and no ID. A description counts only where offers have no ID to show instead, and not
+ * among machines, where sums would make the largest machine of all. */
+static bool is_named_like_total(struct fc_sheet_reading *reading, size_t row, const char *label)
+{
+    const struct fc_sheet_sink *sink = reading->sink;
+    const char *id = first_cell_text(reading, row, FC_COL_ID);
+    const char *title = first_cell_text(reading, row, FC_COL_TITLE);
+    if ((title && (id || title != label)) || first_cell_text(reading, row, FC_COL_DOWNLOAD_URL) ||
+        first_cell_text(reading, row, FC_COL_ACCESS_URL) ||
+        first_cell_text(reading, row, FC_COL_ENDPOINT))
+        return true;
+    if (id && !fc_sheet_place_of_field(reading, row, FC_COL_TITLE).column)
+        return sink->get_published &&
+               sink->get_published(sink->ctx, fc_sheet_key_of_id(reading, id), NULL) == FC_OK;
+    return first_cell_text(reading, row, FC_COL_DESCRIPTION) &&
+           !fc_sheet_place_of_field(reading, row, FC_COL_ID).column &&
+           !fc_sheet_layout_of(reading, row)->is_of_machines;
+}
+
 static bool is_total_row(struct fc_sheet_reading *reading, size_t row)
 {
     const struct fc_workbook *book = &reading->book;
     const char *first = fc_workbook_text(book, book->cells[book->rows[row].first].text);
-    const bool has_id_and_title =
-        first_cell_text(reading, row, FC_COL_ID) && first_cell_text(reading, row, FC_COL_TITLE);
-    return book->rows[row].is_total ||
-           (fc_sheet_layout_of(reading, row)->is_of_machines && !has_id_and_title &&
-            fc_formula_is_total_label(fc_span_str(first)));
+    return book->rows[row].is_total || (fc_formula_is_total_label(fc_span_str(first)) &&
+                                        !is_named_like_total(reading, row, first));
 }
 
 /* Whether a row among machines has only a title, as the name of a section or a footnote does. */
