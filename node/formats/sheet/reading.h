@@ -54,7 +54,7 @@ struct fc_sheet_column {
      * is. */
     uint8_t evidence;
     uint8_t convention; /* the chosen convention, or 0 if undecided */
-    /* "Monthly cap" is imported as a further column "Other plans". "Tax" fills no slot. */
+    /* "Monthly cap" is collected as a further column "Other plans". "Tax" fills no slot. */
     enum fc_price_part price_part;
 };
 
@@ -97,6 +97,20 @@ struct fc_sheet_group {
     uint32_t key; /* offset in `keys`, or 0 if it has no key */
 };
 
+/* What joined_price.c has found out about an offer's price columns. */
+struct fc_sheet_joined_price {
+    enum fc_sheet_tax tax; /* from the column "Tax" */
+    /* "Monthly cap" is read as a price of its own, and not as a part of "Other plans". `cap` is its
+     * cell, or NULL if that is empty. */
+    bool has_separate_cap;
+    const struct fc_sheet_cell *cap;
+    char cap_currency[4]; /* "" if the row does not say */
+    /* The row is an export of an hourly price with a monthly cap, and has the former under "Price".
+     * The user may have deleted the cap's column. */
+    bool is_hourly, lacks_cap;
+    const struct fc_sheet_text *swapped; /* see fc_joined_price_other_form */
+};
+
 /* The state of one import. The first part is about the whole workbook. The offers are then read one
  * at a time, and the second part is reset for each. */
 struct fc_sheet_reading {
@@ -135,8 +149,8 @@ struct fc_sheet_reading {
      * under "Price", whereas later ones prefer a plan without a name. */
     bool is_legacy_export;
     bool exported_main_plan; /* its token says that "Price" showed what is still the main plan */
-    const struct fc_sheet_cell *tax_cell;      /* its first cell under "Tax", or NULL */
-    const struct fc_sheet_text *swapped_price; /* for joined_price.c */
+    const struct fc_sheet_cell *tax_cell; /* its first cell under "Tax", or NULL */
+    struct fc_sheet_joined_price joined;
 };
 
 /* Reports a problem. Unless `warning` is set, it is an error and sets `reading->failed`. If `cell`

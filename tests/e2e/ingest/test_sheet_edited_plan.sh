@@ -69,7 +69,7 @@ grep -q 'several plans' err || fail "$(cat out err)"
 write_price Price 20
 imports '1 unchanged' price.csv
 
-# The only plan without a name is replaced whatever its unit. Several columns replace all such plans.
+# The only plan without a name is replaced whatever its unit. Several columns replace their own.
 publish_plans '60 EUR/month' 'Reserved: 45 EUR/month'
 write_price Price '0.09 EUR/hour'
 imports '1 changed' price.csv
@@ -77,7 +77,7 @@ has_plans '0.09/hour 45/month'
 publish_plans '60 EUR/month' '600 EUR/year; Reserved: 45 EUR/month'
 write_price 'Price (EUR/hour),Price (EUR/month)' 0.09,62
 imports '1 changed' price.csv
-has_plans '0.09/hour 45/month 62/month'
+has_plans '0.09/hour 45/month 600/year 62/month'
 
 # An export's token says which plan its row shows.
 for conditions in '' ' (minimum term 12 months)'; do

@@ -181,8 +181,12 @@ bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_state
         *remainder = read_name(&plan);
     if (remainder->len > 0)
         return true;
-    if (!fc_sheet_resolve_plan(
-            item, &plan, fc_sheet_property_text(model->main_plan, " priceCurrency "), note->tax))
+    if (!plan.charges[0].unit && note->unit[0] &&
+        strcmp(plan.charges[0].amount, FC_SERVICE_ON_REQUEST) != 0)
+        plan.charges[0].unit = note->unit;
+    const char *currency = fc_sheet_property_text(model->main_plan, " priceCurrency ");
+    if (!fc_sheet_resolve_plan(item, &plan, note->currency[0] ? note->currency : currency,
+                               note->tax))
         return false;
     *value = fc_sheet_link_to(fc_sheet_plan_node(model, &plan));
     return true;

@@ -1,5 +1,6 @@
 #include "node/formats/sheet/rows/edited_node.h"
 
+#include "node/formats/sheet/rows/column_plans.h"
 #include "node/formats/sheet/rows/offer_price.h"
 #include "node/formats/sheet/rows/price_cells.h"
 #include "node/formats/sheet/service.h"
@@ -22,12 +23,15 @@ static size_t count_equal_cells(struct fc_sheet_reading *reading,
     return count;
 }
 
-/* Whether this is a plan that the sheet's column "Other plans" describes. */
+/* Whether this is a plan that the column "Price" cannot describe, because "Other plans" or "Monthly
+ * cap" does. A price with a cap has no name. */
 static bool is_other_plan(struct fc_sheet_reading *reading, const struct fc_sheet_node *plan)
 {
     const struct fc_sheet_cell *others = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PLANS);
-    return fc_sheet_has_column(reading, FC_COL_PLANS) &&
-           !fc_sheet_may_be_main_plan(&reading->model, others, plan);
+    if (fc_sheet_has_column(reading, FC_COL_PLANS))
+        return !fc_sheet_may_be_main_plan(&reading->model, others, plan);
+    const struct fc_sheet_statement *cap = fc_column_plans_find_cap(reading);
+    return (cap && cap->node == plan) || (reading->joined.cap && fc_sheet_label(plan));
 }
 
 /* A tie goes to `preferred`, which may be NULL, or else to the first link. */
@@ -93,13 +97,17 @@ struct fc_sheet_statement *fc_sheet_edited_plan(struct fc_sheet_reading *reading
                                                 bool *is_ambiguous)
 {
     *is_ambiguous = false;
+    if (reading->joined.is_hourly)
+        return fc_column_plans_find_rate(&reading->model, "hour");
     if (reading->is_legacy_export)
         return find_closest(reading, PLANS, NULL);
     struct fc_sheet_statement *main_plan = fc_sheet_main_plan(reading->model.subject);
     struct fc_sheet_statement *closest = find_closest(reading, PLANS, main_plan);
     if (!closest || states_all_plans(reading))
         return closest;
-    if (reading->exported_main_plan && !is_other_plan(reading, main_plan->node))
+    /* An export with a cap has the hourly plan under "Price", whichever is the main one. */
+    if (reading->exported_main_plan && !reading->joined.cap &&
+        !is_other_plan(reading, main_plan->node))
         return main_plan;
     struct fc_sheet_statement *chosen = break_tie(reading, closest);
     *is_ambiguous = !chosen;

@@ -5,9 +5,10 @@
 
 #include "node/formats/sheet/reading.h"
 
-/* Adds the offer's "Tax" to its cells under "Price", and turns its "Monthly cap" into a plan under
- * "Other plans". It changes `reading->merged`, and reports any problems. */
-void fc_joined_price_apply(struct fc_sheet_reading *reading);
+/* Adds the offer's "Tax" to its cells under "Price", and turns its "Monthly cap" into a plan. It
+ * fills `reading->joined`, changes `reading->merged`, whose array is `has_column`, and reports any
+ * problems. */
+void fc_joined_price_apply(struct fc_sheet_reading *reading, bool *has_column);
 
 /* The joined cells may still differ from those that the token has hashed: a minimum term was part
  * of the price's text there, and the cap may have been under "Price". Returns the cells in that

@@ -180,7 +180,7 @@ bool fc_sheet_collect_cells(struct fc_sheet_reading *reading, const struct fc_sh
             collect_row(reading, row);
     }
     if (model->err == FC_OK)
-        fc_joined_price_apply(reading);
+        fc_joined_price_apply(reading, present);
     return model->err == FC_OK;
 }
 

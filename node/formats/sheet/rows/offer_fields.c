@@ -14,6 +14,7 @@
 #include "node/formats/sheet/rows/member_identifier.h"
 
 #include "node/formats/sheet/attribute_cells.h"
+#include "node/formats/sheet/rows/column_plans.h"
 #include "node/formats/sheet/rows/edited_node.h"
 #include "node/formats/sheet/rows/offer_cells.h"
 #include "node/formats/sheet/rows/offer_price.h"
@@ -326,6 +327,11 @@ static void patch_plans(struct fc_sheet_reading *reading)
     struct fc_sheet_statement *main_plan = fc_sheet_edited_plan(reading, &is_ambiguous);
     const size_t changes_before = reading->change_count;
     const bool had_hidden_prices = has_hidden_prices(reading->model.subject);
+    /* An export had this plan under "Monthly cap", so "Other plans" does not remove it. */
+    const struct fc_sheet_statement *cap =
+        reading->joined.lacks_cap ? fc_column_plans_find_rate(&reading->model, "month") : NULL;
+    if (cap)
+        cap->node->has_price_column = true;
     if (fc_sheet_prices_are_plans(reading, main_plan)) {
         fc_sheet_apply_price_cells(reading, main_plan);
     } else {
@@ -333,6 +339,7 @@ static void patch_plans(struct fc_sheet_reading *reading)
         check_currency(reading);
         check_term(reading);
     }
+    fc_sheet_check_unused_tax(reading);
     if (had_hidden_prices && reading->change_count > changes_before)
         warn_of_hidden_prices(reading);
     if (slot >= 0 && reading->merged.has_column[slot])

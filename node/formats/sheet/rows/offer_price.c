@@ -37,15 +37,6 @@ static void warn_of_unclear_format(struct fc_sheet_reading *reading,
                         shown);
 }
 
-/* Whether the unit in a heading such as "Price (EUR/month)" counts. Earlier releases ignored it,
- * and the offers that they imported without a unit must not change. For a machine, such a heading
- * is the remedy for a missing unit. */
-static bool follows_heading(struct fc_sheet_reading *reading, const struct fc_sheet_node *node)
-{
-    return fc_sheet_is_of_machines(reading) || !fc_sheet_amount_of(node)[0] ||
-           fc_sheet_property_text(node, fc_sheet_fields[FC_COL_PRICE_UNIT].property.aliases)[0];
-}
-
 /* Supplies the default for the column "Currency". `field` is the price or the set-up fee. The
  * currency is taken from that cell's text ("12 €"), else from its number format, else from its
  * heading ("Price (EUR)"). `earlier_currency` holds what the previous call found, or "", and is
@@ -68,9 +59,8 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     if (!currency[0] && !(currency_cell && strchr(fc_sheet_format_unit_of(price), '$')))
         memcpy(currency, format_of(price).currency, sizeof currency);
 
-    const struct fc_sheet_note *note = &price->column->note;
-    if (!currency[0] && (follows_heading(reading, node) || !note->unit[0]))
-        memcpy(currency, note->currency, sizeof currency);
+    if (!currency[0])
+        memcpy(currency, price->column->note.currency, sizeof currency);
     if (!currency[0]) {
         if (!currency_cell)
             warn_of_unclear_format(reading, price);
@@ -113,7 +103,7 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
         return;
     if (!unit[0])
         unit = format.unit;
-    if (!unit[0] && !unit_cell && follows_heading(reading, node))
+    if (!unit[0] && !unit_cell)
         unit = price->column->note.unit;
     if (!unit[0])
         return;

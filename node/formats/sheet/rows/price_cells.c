@@ -2,6 +2,7 @@
 
 #include "node/formats/sheet/durations.h"
 #include "node/formats/sheet/plan.h"
+#include "node/formats/sheet/rows/column_plans.h"
 #include "store/util/append.h"
 
 #define PLANS (&fc_sheet_fields[FC_COL_PLANS].property)
@@ -57,7 +58,8 @@ bool fc_sheet_prices_are_plans(struct fc_sheet_reading *reading,
     const struct fc_sheet_cell *price = filled_cell(reading, FC_COL_PRICE);
     if (!fc_sheet_has_column(reading, FC_COL_PRICE))
         return false;
-    if (fc_sheet_has_several_price_columns(reading) || !fc_sheet_plan_fits_columns(model, old))
+    if (fc_sheet_has_several_price_columns(reading) || reading->joined.cap ||
+        fc_column_plans_find_cap(reading) || !fc_sheet_plan_fits_columns(model, old))
         return true;
     /* Any of the plans without a name may be one that "Other plans" lists. */
     const bool is_own_sheet = model->origin == FC_ORIGIN_SHEET &&
@@ -90,6 +92,7 @@ static struct fc_sheet_item item_of(struct fc_sheet_reading *reading, enum fc_sh
 struct defaults {
     const char *currency, *unit, *min_term;
     const struct fc_sheet_cell *fee;
+    bool is_amount;            /* the price is a numeric cell, which cannot state a fee itself */
     struct fc_sheet_node *old; /* the plan that is being edited, or NULL */
 };
 
@@ -163,26 +166,65 @@ static void add_fee(struct fc_sheet_reading *reading, const struct defaults *def
     const char *predicate = fc_sheet_fields[FC_COL_SETUP_FEE].property.iri;
     struct fc_sheet_statement fee;
     struct fc_sheet_price parts;
-    if (!fc_sheet_has_column(reading, FC_COL_SETUP_FEE) && defaults->old && !has_fee(plan) &&
-        fc_sheet_plan_fits_columns(model, defaults->old)) {
+    if (!fc_sheet_has_column(reading, FC_COL_SETUP_FEE) && defaults->old && !has_fee(plan)) {
         struct fc_sheet_plan old;
         fc_sheet_plan_of(model, defaults->old, &old);
-        if (old.charge_count > 1)
+        if (old.charge_count > 1 &&
+            (fc_sheet_plan_fits_columns(model, defaults->old) ||
+             (defaults->is_amount && fc_sheet_plan_fits_columns_with_term(&old))))
             fc_sheet_add_statement(model, node, predicate,
                                    fc_sheet_link_to(fc_sheet_charge_node(model, &old.charges[1])));
     }
     if (!defaults->fee)
         return;
+    const struct fc_sheet_note format =
+        fc_sheet_note_read(FC_COL_PRICE, fc_span_str(fc_sheet_format_unit_of(defaults->fee)));
     (void)fc_sheet_split_price(fc_span_str(defaults->fee->text), &parts);
-    report_conflict(reading, FC_COL_SETUP_FEE,
-                    first_stated(parts.currency, defaults->fee->column->note.currency, ""),
-                    plan->currency);
+    report_conflict(
+        reading, FC_COL_SETUP_FEE,
+        first_stated(parts.currency, format.currency, defaults->fee->column->note.currency),
+        plan->currency);
     if (has_fee(plan))
         fc_sheet_report(reading, defaults->fee, "conflict", false,
                         "the price has a set-up fee too: remove one of them");
     const struct fc_sheet_item item = item_of(reading, FC_COL_SETUP_FEE, defaults->fee);
     if (fc_sheet_read_value(&item, &fee))
         fc_sheet_add_statement(model, node, predicate, fee);
+}
+
+static void warn_of_unused_cell(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
+{
+    if (cell)
+        fc_sheet_report(reading, cell, "missing_value", true,
+                        "this cell is not imported, because it applies to a price under \"Price\", "
+                        "and the row has none that is understood: add one, or write it in the "
+                        "plan's text");
+}
+
+void fc_sheet_check_unused_tax(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    while (price && fc_local_is_placeholder(price->text))
+        price = price->next;
+    if (!price && reading->joined.tax != FC_SHEET_TAX_UNSTATED)
+        warn_of_unused_cell(reading, reading->tax_cell);
+}
+
+/* Returns the tax for the charges that state none. The column "Tax" must not contradict any. */
+static enum fc_sheet_tax default_tax(struct fc_sheet_reading *reading,
+                                     const struct fc_sheet_plan *plan, enum fc_sheet_tax beside)
+{
+    const enum fc_sheet_tax tax = reading->joined.tax;
+    if (tax == FC_SHEET_TAX_UNSTATED)
+        return beside;
+    bool differs = beside != FC_SHEET_TAX_UNSTATED && beside != tax;
+    for (size_t i = 0; i < plan->charge_count; i++)
+        differs |= plan->charges[i].conditions.tax != FC_SHEET_TAX_UNSTATED &&
+                   plan->charges[i].conditions.tax != tax;
+    if (differs)
+        fc_sheet_report(reading, reading->tax_cell, "conflict", false,
+                        "the price or its heading says the opposite: make them equal");
+    return tax;
 }
 
 /* Publishes a price that is not understood as text, with a warning. */
@@ -196,6 +238,8 @@ static struct fc_sheet_node *plan_as_text(const struct fc_sheet_item *item,
     struct fc_sheet_statement value;
     if (!fc_sheet_read_value(item, &value))
         return NULL;
+    warn_of_unused_cell(item->reading, defaults->fee);
+    warn_of_unused_cell(item->reading, term_cell(item->reading));
     fc_sheet_add_statement(model, node, FC_SERVICE_SCHEMA "price", value);
     fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText",
                       first_stated(note->unit, defaults->unit, ""));
@@ -231,11 +275,13 @@ static struct fc_sheet_node *read_cell(struct fc_sheet_reading *reading,
         plan.min_term = term;
     if (plan.place_count == 0 && heading->country)
         plan.places[plan.place_count++] = heading->country;
+    const enum fc_sheet_tax tax = default_tax(
+        reading, &plan, format.tax != FC_SHEET_TAX_UNSTATED ? format.tax : heading->tax);
     if (!fc_sheet_resolve_plan(&item, &plan,
                                first_stated(format.currency, heading->currency, defaults->currency),
-                               format.tax != FC_SHEET_TAX_UNSTATED ? format.tax : heading->tax))
+                               tax))
         return NULL;
-    if (!fc_sheet_has_several_price_columns(reading)) {
+    if (!fc_sheet_has_several_price_columns(reading) && cell != reading->joined.cap) {
         report_conflict(reading, FC_COL_CURRENCY, defaults->currency, plan.currency);
         report_conflict(reading, FC_COL_PRICE_UNIT, defaults->unit, plan.charges[0].unit);
     }
@@ -284,6 +330,9 @@ static void apply_cell(struct fc_sheet_reading *reading, const struct fc_sheet_c
         model->main_plan = plan;
     if (equal)
         return;
+    if (fc_sheet_has_several_price_columns(reading) && cell != reading->joined.cap &&
+        !fc_sheet_has_column(reading, FC_COL_PLANS))
+        fc_column_plans_remove_variants(reading, cell->column);
     fc_sheet_copy_hidden_details(model, FC_COL_PLANS, defaults->old, plan);
     fc_sheet_add_statement(model, model->subject, fc_sheet_predicate(model->subject, PLANS),
                            fc_sheet_link_to(plan));
@@ -305,6 +354,18 @@ static bool check_rows_agree(struct fc_sheet_reading *reading, const struct fc_s
     return true;
 }
 
+/* The cap shares the row's fee and term, and the currency of its price. */
+static void apply_cap(struct fc_sheet_reading *reading, struct defaults defaults,
+                      const struct fc_sheet_statement *old)
+{
+    defaults.old = old ? old->node : NULL;
+    defaults.unit = "month";
+    defaults.currency = first_stated(
+        reading->joined.cap_currency,
+        fc_sheet_property_text(reading->model.main_plan, " priceCurrency "), defaults.currency);
+    apply_cell(reading, reading->joined.cap, &defaults);
+}
+
 void fc_sheet_apply_price_cells(struct fc_sheet_reading *reading,
                                 struct fc_sheet_statement *main_plan)
 {
@@ -312,8 +373,10 @@ void fc_sheet_apply_price_cells(struct fc_sheet_reading *reading,
     const bool has_several = fc_sheet_has_several_price_columns(reading);
     const struct fc_sheet_cell *cells = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
     struct fc_sheet_node *old = main_plan ? main_plan->node : NULL;
+    const struct fc_sheet_statement *cap = fc_column_plans_find_cap(reading);
     const struct defaults defaults = {
-        .currency = value_of(reading, FC_COL_CURRENCY, old),
+        .currency = value_of(reading, FC_COL_CURRENCY, cap && !old ? cap->node : old),
+        .is_amount = cells && cells->kind == FC_CELL_NUMBER,
         .unit = value_of(reading, FC_COL_PRICE_UNIT, has_several ? NULL : old),
         .min_term = read_term(reading),
         .fee = filled_cell(reading, FC_COL_SETUP_FEE),
@@ -323,13 +386,22 @@ void fc_sheet_apply_price_cells(struct fc_sheet_reading *reading,
     for (const struct fc_sheet_cell *cell = cells; cell; cell = cell->next)
         if (!fc_local_is_placeholder(cell->text))
             apply_cell(reading, cell, &defaults);
+    if (reading->joined.cap)
+        apply_cap(reading, defaults, cap);
+    if (!model->main_plan && !reading->failed) {
+        warn_of_unused_cell(reading, defaults.fee);
+        warn_of_unused_cell(reading, term_cell(reading));
+    }
 
     /* If there is a column "Other plans", it decides which of the remaining plans stay. */
     for (struct fc_sheet_statement *each = fc_sheet_first_link(model->subject, PLANS);
          each && !fc_sheet_has_column(reading, FC_COL_PLANS);
          each = fc_sheet_find_link(each->next, each->predicate)) {
-        const bool is_replaced = each == main_plan || (has_several && !fc_sheet_label(each->node));
-        if (!is_replaced || each->node->has_price_column || !fc_sheet_amount_of(each->node)[0])
+        if (each->node->has_price_column || !fc_sheet_amount_of(each->node)[0])
+            continue;
+        const bool is_replaced =
+            has_several ? fc_column_plans_has_column(reading, each->node) : each == main_plan;
+        if (!is_replaced && each != cap)
             continue;
         fc_sheet_remove_statement(model->subject, each);
         fc_sheet_record_change(reading,

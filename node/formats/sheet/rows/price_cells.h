@@ -12,8 +12,11 @@ bool fc_sheet_has_several_price_columns(struct fc_sheet_reading *reading);
 bool fc_sheet_prices_are_plans(struct fc_sheet_reading *reading,
                                const struct fc_sheet_statement *main_plan);
 
-/* Replaces that plan, or with several columns all plans without a name. */
+/* Replaces that plan, or with several columns the plans that their headings describe. */
 void fc_sheet_apply_price_cells(struct fc_sheet_reading *reading,
                                 struct fc_sheet_statement *main_plan);
+
+/* Warns if the row states a tax, but no price for it. */
+void fc_sheet_check_unused_tax(struct fc_sheet_reading *reading);
 
 #endif
