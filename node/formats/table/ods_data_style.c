@@ -206,7 +206,9 @@ static bool infer_number(struct fc_span text, double value, struct fc_buf *code)
     }
     for (unsigned left = digits.count; left > 0; left--) {
         const bool is_padding = left <= digits.decimals || text.data[0] == '0';
-        fc_buf_format(code, "%s%c", left == digits.decimals ? "." : "", is_padding ? '0' : '#');
+        if (left == digits.decimals)
+            fc_buf_text(code, ".");
+        fc_buf_text(code, is_padding ? "0" : "#");
     }
     return true;
 }
