@@ -62,3 +62,20 @@ expect 3 fc solo register import book.xlsx >out 2>err
 says 'its number format 0 GB cannot be interpreted'
 fc solo register list --out register.csv >out 2>err
 grep -q '2026-017' register.csv || fail "$(cat register.csv)"
+
+# A mapping gets the amount of a price, but any other number with its unit.
+cat >list.jq <<'END'
+def service: {Title: "Compute", Provider: "Nimbus"};
+def records: .[][];
+def row: {ID: .sku, Title: .sku, vCPU: 2, Disk: .disk, Price: (.price | charge("EUR"; "month"))};
+END
+printf '%s\n' 'sku|disk|price' 's|2000 as 0," TB"|5 as 0.00" €"' | workbook
+imports 'new' --map list.jq --dry-run
+grep -q 'disk:2000 .*monthly:5.00EUR' out err || fail "$(cat out err)"
+printf '%s\n' 'sku|disk|price' 's|2000 as 0 GB|5' | workbook
+if fc solo import book.xlsx --map list.jq >out 2>err; then fail "a format was guessed"; fi
+says 'row 2, column B: its number format 0 GB'
+
+printf '%s\n' 'ID,Title,vCPU,RAM' 'urn:z:a,A,2,#REF!' >errors.csv
+expect 2 fc solo import errors.csv >out 2>err
+says 'column D (RAM): its formula has no result'
