@@ -251,7 +251,8 @@ static enum fc_err convert_catalogue(struct conversion *conversion)
     const struct input *input = conversion->input;
     struct fc_catalogue *catalogue = &conversion->catalogue;
     struct fc_spill_text text = {0};
-    *catalogue = (struct fc_catalogue){.contexts = conversion->contexts, .strict = input->strict};
+    *catalogue = (struct fc_catalogue){
+        .contexts = conversion->contexts, .strict = input->strict, .allows_lost_keys = true};
     enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&conversion->prefix));
     if (err == FC_OK)
         err = fc_spill_text_read(&text, conversion->in);

@@ -82,6 +82,7 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
 {
     data->catalogue.contexts = reading->contexts;
     data->catalogue.lines = &data->lines;
+    data->catalogue.allows_lost_keys = true;
     /* Spreadsheet rows that are marked as restricted are normally rejected unless the user names an
      * audience. Nothing is published here, so accept and check them too. */
     data->catalogue.audience_stated = true;
@@ -137,6 +138,9 @@ void fc_validate_data_add_notices(const struct fc_validate_data *data,
 {
     const struct fc_catalogue *catalogue = &data->catalogue;
     fc_validate_diagnostics(outcome, &catalogue->odds);
+    if (catalogue->has_lost_keys)
+        fc_validate_notice(outcome, FC_VALIDATE_INCOMPLETE,
+                           "%s: what only the unknown context defines was not checked", data->name);
     /* Report the rows of a table that could not be read. Despite its name, `unread_files` counts
      * such rows as well as the unreadable files of an archive. Only files also get an UNREAD
      * diagnostic in `odds`, which was reported above. If the first slot for that kind is empty, the

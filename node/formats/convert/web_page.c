@@ -108,7 +108,8 @@ static void extract_json(struct fc_span script, struct fc_buf *out)
 static enum fc_err add_script(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
                               struct fc_span script, struct fc_error *error)
 {
-    struct fc_catalogue trial = {.contexts = catalogue->contexts};
+    struct fc_catalogue trial = {.contexts = catalogue->contexts,
+                                 .allows_lost_keys = catalogue->allows_lost_keys};
     struct fc_buf json = {0};
     extract_json(script, &json);
     enum fc_err err = fc_buf_check(&json);

@@ -13,10 +13,11 @@
 
 struct fc_price_list; /* node/formats/lists/price_list.h */
 
-/* A zeroed struct is an empty catalogue. Set the first four members before adding a page. */
+/* A zeroed struct is an empty catalogue. Set the first five members before adding a page. */
 struct fc_catalogue {
     struct fc_contexts contexts; /* the known JSON-LD contexts */
     bool strict;                 /* reject a page that needs repairs or omissions */
+    bool allows_lost_keys;       /* see lost_keys.h; only for callers that publish nothing */
     /* Whether the user has chosen who may read the entries. If not, spreadsheet rows that are
      * marked as restricted are refused. */
     bool audience_stated;
@@ -36,11 +37,12 @@ struct fc_catalogue {
     /* The input was converted from a format other than DCAT. It may then be just a few records, not
      * a whole catalogue. */
     bool converted;
+    bool has_lost_keys; /* a page was accepted only because of `allows_lost_keys` */
 };
 
 /* Parses a page into the graph, like fc_rdf_read. If `syntax` is 0, it is detected from the name or
  * content, and FC_E_ARG means that this failed. `name` and `base`, which may be NULL, are borrowed
- * for the catalogue's lifetime. */
+ * for the catalogue's lifetime. A page that loses keys (lost_keys.h) gives FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes,
                                          const char *base, struct fc_error *error);

@@ -192,7 +192,8 @@ static bool member_is_catalogue(const char *name, struct fc_span text)
 static enum fc_err try_member(struct archive_import *import, const struct fc_catalogue_file *file,
                               bool *usable)
 {
-    struct fc_catalogue trial = {.contexts = import->catalogue->contexts};
+    struct fc_catalogue trial = {.contexts = import->catalogue->contexts,
+                                 .allows_lost_keys = import->catalogue->allows_lost_keys};
     struct fc_error error = {0};
     struct fc_buf decode_buffer = {0};
     struct fc_span text;
