@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "node/formats/convert/json_map/skim.h"
+#include "node/formats/dcat_import/lost_keys.h"
 #include "node/formats/dsp/message.h"
 #include "node/formats/dsp/upstream_ids.h"
 #include "node/formats/dsp/vocabulary.h"
@@ -424,12 +425,15 @@ static enum fc_err load_context(void *ctx, struct fc_span address, struct fc_buf
 }
 
 /* Copies a warning of the JSON-LD processor to the catalogue's diagnostics (`odds`). The codes from
- * FC_LD_PREFIX on are not reported. */
+ * FC_LD_PREFIX on are not reported, except for a key that a missing context may define. */
 static enum fc_err report_diagnostic(void *ctx, const struct fc_ld_odd *warning)
 {
     struct fc_catalogue *catalogue = ctx;
     if (warning->code == FC_LD_LOADING_CONTEXT)
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_CONTEXT, warning->name,
+                                     fc_span("", 0));
+    else if (warning->code == FC_LD_KEY && fc_catalogue_lacks_context(catalogue))
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_KEY, warning->name,
                                      fc_span("", 0));
     else if (warning->code < FC_LD_PREFIX)
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, warning->name,
@@ -491,8 +495,10 @@ static enum fc_err read_response(struct reader reader, const char *name, struct 
     struct fc_json_value *value = NULL;
     reader.err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     catalogue->odds.file = name;
-    if (reader.err == FC_OK)
-        reader.err = expand(catalogue, response, &value, error);
+    if (reader.err != FC_OK)
+        return reader.err;
+    const struct fc_lost_keys_mark before = fc_lost_keys_mark(catalogue);
+    reader.err = expand(catalogue, response, &value, error);
     if (reader.err == FC_OK && !fc_dsp_has_type(value, "Catalog")) {
         reader.err =
             fc_error_set(error, FC_E_FORMAT, "the response is not a Dataspace Protocol catalogue");
@@ -505,6 +511,8 @@ static enum fc_err read_response(struct reader reader, const char *name, struct 
     }
     if (reader.err == FC_OK)
         reader.err = add_datasets(catalogue, name, fc_buf_span(&reader.datasets), error);
+    if (reader.err == FC_OK)
+        reader.err = fc_lost_keys_check(catalogue, &before, error);
     fc_buf_finish(&reader.datasets);
     fc_json_free(value);
     return reader.err;

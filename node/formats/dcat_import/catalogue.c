@@ -2,6 +2,7 @@
 
 #include "node/formats/dcat_import/generated_iris.h"
 #include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/lost_keys.h"
 #include "node/formats/dcat_import/subcatalogues.h"
 #include "store/rdf/graph/rdf.h"
 
@@ -22,7 +23,11 @@ enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
     fc_rdf_lines_begin(catalogue->lines, catalogue->rdf, name);
     if (catalogue->strict)
         return fc_rdf_read_strictly(catalogue->rdf, syntax, bytes, &from, &catalogue->odds, error);
-    return fc_rdf_read_from(catalogue->rdf, syntax, bytes, &from, &catalogue->odds, error);
+    const struct fc_lost_keys_mark before = fc_lost_keys_mark(catalogue);
+    err = fc_rdf_read_from(catalogue->rdf, syntax, bytes, &from, &catalogue->odds, error);
+    if (err != FC_OK)
+        return err;
+    return fc_lost_keys_check(catalogue, &before, error);
 }
 
 void fc_catalogue_report_omission(struct fc_catalogue *catalogue, const char *what)

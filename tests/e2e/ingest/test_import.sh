@@ -181,10 +181,22 @@ printf '{"@context":"https://x.example/c.jsonld","@id":"https://a.example/"}' >r
 refused 2 'remote.jsonld:1: the context https://x.example/c.jsonld is unknown' fc solo import remote.jsonld
 # What else there is can be read, and nothing is deleted for what may only not be understood.
 printf '{"@context":["https://x.example/c.jsonld",{"dcat":"http://www.w3.org/ns/dcat#"}],
-"@id":"https://far.example/1","@type":"dcat:Dataset","title":"T"}' >partly.jsonld
+"@id":"https://far.example/1","@type":"dcat:Dataset","dct:title":"T","@note":"x"}' >partly.jsonld
 expect 3 fc solo import --dry-run partly.jsonld >out 2>err
 grep -q '^partly.jsonld:1: the context https://x.example/c.jsonld is unknown' err
 grep -q ' 1 new, .* 0 deleted' out || fail "$(cat out)"
+# A key that only the missing context defines may be a restriction, so the old entry stays.
+sed 's/"@note":"x"/"dct:rights":"non-commercial use only"/' partly.jsonld >whole.jsonld
+expect 3 fc solo import whole.jsonld >/dev/null 2>&1
+for key in rights terms:rights; do
+    sed "s/dct:rights/$key/" whole.jsonld >stripped.jsonld
+    refused 2 "c.jsonld is unknown, so \"$key\" would be lost: save" fc solo import stripped.jsonld
+done
+tar cf both.tar whole.jsonld stripped.jsonld
+expect 3 fc solo import both.tar >out 2>err
+grep -q ' 0 new, 0 changed, 1 unchanged' out || fail "$(cat out err)"
+fc solo get https://far.example/1 | grep -q 'rights":"non-commercial' || fail "the entry was stripped"
+fc solo delete https://far.example/1 >/dev/null
 printf '{"@graph":[\n{"@id":}]}' >broken.jsonld
 refused 2 "broken.jsonld:2:" fc solo import broken.jsonld
 printf 'hello' >unknown

@@ -107,6 +107,11 @@ jq '.dataset += [.dataset[0] | ."@id" = "noise"]' 2025.json >more.json
 fc solo import more.json >/dev/null 2>&1
 imports "$both" 2025.json
 
+# A key that only a missing context defines is not dropped.
+jq '."@context" = [."@context", "https://x.example/c"] | ."@context" |= flatten | .dataset[0].terms = "x"' \
+    2025.json >lost.json
+refused 2 'is unknown, so "terms" would be lost' fc solo import lost.json
+
 # A broken file is refused with its line. Converting keeps the file's own statements.
 head -n 3 2025.json >cut.json
 refused 2 'cut.json:[0-9]' "$FEDCAT" import --home solo cut.json

@@ -96,6 +96,11 @@ own Bänke
 harvest own '1 changed'
 asked '200 own.jsonld'
 says Bänke fc solo get --about urn:example:own
+# A term moves to a context that cannot be had: the entry keeps what it says.
+echo '{"@context": ["@HERE@/moved.jsonld", {"Satz": "http://www.w3.org/ns/dcat#Dataset"}],
+    "@id": "urn:example:own", "@type": "Satz", "titel": "Bänke"}' >"$site/own.jsonld"
+harvest own 'moved.jsonld is unknown, so "titel" would be lost'
+says Bänke fc solo get --about urn:example:own
 
 # data.json is found from a front page.
 echo '<html><title>Open data</title></html>' >"$site/index.html"
