@@ -305,7 +305,7 @@ static enum fc_err handle_failed_document(struct crawler *crawler, size_t index)
  * - PARTIAL: a permanent failure leaves the catalogue incomplete. A temporary one ends the crawl.
  * - OPTIONAL, a guessed URL: a permanent failure only means that the guess was wrong. A temporary
  *   one leaves the catalogue incomplete.
- * - DOCUMENT: if it is missing or refused, it counts as deleted. Otherwise its stored copy is used.
+ * - DOCUMENT: if it is missing or refused, it is left out. Otherwise its stored copy is used.
  * - LISTED: its stored copy is used, and the failure is reported. */
 static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enum fc_err err)
 {
@@ -335,7 +335,12 @@ static enum fc_err handle_page_result(struct crawler *crawler, size_t index, enu
         return err; /* includes FC_OK */
 
     /* The crawl continues without this page. Only a PARTIAL page makes the catalogue incomplete. */
+    const struct fc_crawl_page *previous =
+        fc_page_list_find(&crawler->previous, crawl->pages[index].url);
     crawl->pages[index].lost = true;
+    /* One such answer is not enough, because servers give it for everything during an upgrade. */
+    crawl->pages[index].gone = harvester->records_expire && impact == FC_SOURCE_PAGE_DOCUMENT &&
+                               err == FC_E_MISSING && previous && previous->file == 0;
     if (!crawl->missing[0] && impact == FC_SOURCE_PAGE_PARTIAL)
         snprintf(crawl->missing, sizeof crawl->missing, "%.160s: %.120s", crawl->pages[index].url,
                  crawler->error->text);
@@ -375,7 +380,8 @@ static enum fc_err crawl_all_pages(struct crawler *crawler)
     bool changed = false;
     for (size_t i = 0; i < crawl->count && err == FC_OK; i++) {
         err = handle_page_result(crawler, i, crawl_page(crawler, i, crawler->setup->ignore_cache));
-        changed = changed || crawl->pages[i].fresh || crawl->pages[i].problem;
+        changed =
+            changed || crawl->pages[i].fresh || crawl->pages[i].problem || crawl->pages[i].gone;
     }
 
     /* If any page changed, the catalogue is assembled again from all pages. So download,

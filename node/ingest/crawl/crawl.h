@@ -52,6 +52,7 @@ struct fc_crawl_page {
     bool fresh;    /* downloaded in this crawl */
     bool final;    /* the server or the harvester says that it will never change */
     bool lost;     /* it could not be fetched, and no stored copy stands in */
+    bool gone;     /* it is lost with status 404 or 410, and the last crawl had lost it too */
     bool erased;   /* it is lost because the copy from an earlier crawl was deleted */
 };
 

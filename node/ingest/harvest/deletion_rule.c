@@ -66,6 +66,11 @@ static bool has_read_all_records(const struct fc_coverage *coverage)
     return has_read_all_pages(coverage) && !coverage->doubt[0];
 }
 
+static bool do_records_expire(const struct pass *pass)
+{
+    return pass->rule->download->harvester->records_expire;
+}
+
 /* -- which entries are missing ----------------------------------------------------------------- */
 
 /* Makes the key a suspect, unless it belongs to a record that is known to exist. */
@@ -190,7 +195,11 @@ static void update_proofs(struct pass *pass)
         struct fc_absence *absence = &absences->list[i];
         if (fc_harvest_keys_have(&pass->keys.replaced, &absence->key))
             absence->probes = PROBES_REPLACED;
-        if (has_read_all_records(rule->coverage) && !pass->may_be_skipped && !absence->proven) {
+        if (do_records_expire(pass)) {
+            if (absence->proven == FC_PROOF_ABSENT) /* a stored state may have this proof */
+                absence->proven = FC_PROOF_NONE;
+        } else if (has_read_all_records(rule->coverage) && !pass->may_be_skipped &&
+                   !absence->proven) {
             absence->harvests++;
             if (absence->harvests >= needed)
                 absence->proven = FC_PROOF_ABSENT;
@@ -246,6 +255,15 @@ static void spare_live_records(struct pass *pass)
     }
 }
 
+static void queue_probes(struct pass *pass)
+{
+    for (size_t i = 0; i < pass->absences.count; i++) {
+        struct fc_absence *absence = &pass->absences.list[i];
+        if (!absence->proven && absence->probes < PROBES_PER_ENTRY)
+            fc_probes_add(pass->probes, pass->missing.list[i], absence);
+    }
+}
+
 /* Requests the missing records at their own addresses, which can prove an absence or refute it. */
 static enum fc_err probe_missing(struct pass *pass)
 {
@@ -255,10 +273,12 @@ static enum fc_err probe_missing(struct pass *pass)
     if (!pass->probes)
         return FC_E_NOMEM;
 
-    for (size_t i = 0; i < pass->absences.count; i++) {
-        struct fc_absence *absence = &pass->absences.list[i];
-        if (!absence->proven && absence->probes < PROBES_PER_ENTRY)
-            fc_probes_add(pass->probes, pass->missing.list[i], absence);
+    queue_probes(pass);
+    /* An expired record may be withdrawn at any later time, so once all were probed, start over. */
+    if (do_records_expire(pass) && !fc_probes_want_control(pass->probes)) {
+        for (size_t i = 0; i < pass->absences.count; i++)
+            pass->absences.list[i].probes = 0;
+        queue_probes(pass);
     }
 
     enum fc_err err = FC_OK;
@@ -274,7 +294,8 @@ static enum fc_err probe_missing(struct pass *pass)
 /* -- deleting ---------------------------------------------------------------------------------- */
 
 /* Divides the missing entries. Those to delete go to `gone`, and their hashes to `gone_keys`. The
- * others go to `kept`, and their absences replace those in the harvest state. */
+ * others go to `kept`, unless they have merely expired, and their absences replace those in the
+ * harvest state. */
 static enum fc_err partition_missing(struct pass *pass, bool may_delete,
                                      struct fc_harvest_names *gone,
                                      struct fc_harvest_keys *gone_keys,
@@ -286,7 +307,9 @@ static enum fc_err partition_missing(struct pass *pass, bool may_delete,
     absences->count = 0;
     for (size_t i = 0; i < pass->missing.count && err == FC_OK; i++) {
         bool is_deleted = may_delete && absences->list[i].proven;
-        err = fc_harvest_names_add(is_deleted ? gone : kept, fc_span_str(pass->missing.list[i]));
+        if (absences->list[i].proven || !do_records_expire(pass))
+            err =
+                fc_harvest_names_add(is_deleted ? gone : kept, fc_span_str(pass->missing.list[i]));
         if (err == FC_OK && is_deleted)
             err = fc_harvest_keys_add(gone_keys, &absences->list[i].key);
         else
@@ -340,11 +363,14 @@ static void set_reason(const struct pass *pass, struct fc_deletion_result *resul
     (void)snprintf(result->reason, sizeof result->reason, "%s", reason);
 }
 
-/* Whether the missing entries are few enough to be deleted in one harvest. */
+/* Whether the missing entries are few enough to be deleted in one harvest. Those that have merely
+ * expired do not count. */
 static bool is_within_limit(const struct pass *pass)
 {
     struct fc_harvest limit = *pass->rule->harvest;
-    const struct fc_harvest_counts counts = {.held = pass->held, .gone = pass->missing.count};
+    struct fc_harvest_counts counts = {.held = pass->held};
+    for (size_t i = 0; i < pass->absences.count; i++)
+        counts.gone += pass->absences.list[i].proven || !do_records_expire(pass);
     /* The import ran with `keep` (delete nothing), which would skip the check of the limit. */
     limit.keep = false;
     return fc_harvest_may_delete(&limit, &counts);
@@ -358,14 +384,14 @@ enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
     if (err == FC_OK && pass.suspects.count > 0)
         err = scan_feed(&pass, collect_missing);
 
-    bool within_limit = is_within_limit(&pass),
-         may_delete = within_limit && !rule->coverage->partial;
     assess_skipped(&pass);
     update_proofs(&pass);
-    if (err == FC_OK && may_delete && pass.missing.count > 0)
+    if (err == FC_OK && is_within_limit(&pass) && !rule->coverage->partial &&
+        pass.missing.count > 0)
         err = probe_missing(&pass);
+    const bool within_limit = is_within_limit(&pass); /* the probes may have proven more */
     if (err == FC_OK)
-        err = delete_proven(&pass, may_delete, result);
+        err = delete_proven(&pass, within_limit && !rule->coverage->partial, result);
     result->too_many = !within_limit && !rule->coverage->partial;
     set_reason(&pass, result);
 

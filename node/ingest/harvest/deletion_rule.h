@@ -12,7 +12,7 @@
  * other entries, a third absence is required.
  *
  * Absence does not count while the record's own address serves it, or while it may be a record that
- * was skipped without an identifier.
+ * was skipped without an identifier. It never counts in a source whose records expire.
  *
  * If more entries are missing than the limit allows (node/ingest/import/deletions.h), or a page is
  * missing, nothing is deleted. */

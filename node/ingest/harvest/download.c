@@ -149,6 +149,18 @@ static void report_lost(struct fc_download *download, const struct fc_crawl_page
             fc_span_str("it cannot be downloaded, or is not what was announced"));
 }
 
+/* Tells the deletion rule whether a document that could not be downloaded was withdrawn. If not, it
+ * counts as an unreadable record, whose entries stay. */
+static void record_lost(struct fc_inventory *inventory, const struct fc_crawl_page *lost)
+{
+    char id[FC_FETCH_URL_BYTES];
+    (void)snprintf(id, sizeof id, "%.*s", (int)strcspn(lost->url, "#"), lost->url);
+    if (lost->gone)
+        fc_inventory_report_deletion(inventory, id);
+    else
+        fc_inventory_record(inventory, id, NULL);
+}
+
 /* Warns that a document that the catalogue lists could not be downloaded or parsed. */
 static void report_failed(struct fc_download *download, const struct fc_crawl_page *page)
 {
@@ -203,6 +215,8 @@ static enum fc_err assemble_catalogue(struct fc_download *download, struct fc_er
             report_failed(download, page);
         else if (page->lost)
             report_lost(download, page);
+        if (page->lost && download->harvester->records_expire)
+            record_lost(&download->catalogue.inventory, page);
         /* Skip pages without a body, and the first page if examine_page has already added it. */
         if (page->file == 0 ||
             (i == 0 && download->first_page_read && download->harvester->find_next_pages))

@@ -82,6 +82,10 @@ struct fc_harvester {
     bool keeps_pages;
     /* A later page that answers 410 was removed by a retention policy, and is not missing. */
     bool pages_expire;
+    /* Records leave the list when they are old, so absence from it is no evidence of deletion. The
+     * harvester identifies a record that is an FC_SOURCE_PAGE_DOCUMENT by its URL without the
+     * fragment. */
+    bool records_expire;
     /* A response with status 400, 404 or 422 that the harvester recognises is read as a page,
      * because its body explains the error. */
     bool reads_errors;
