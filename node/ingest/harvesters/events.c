@@ -5,10 +5,9 @@
  * the id of the last event, until one is empty. A v2 event contains the credential; a v1 event has
  * the URLs and hashes of credentials, each of which is crawled as a page.
  *
- * There is no event for withdrawal. A credential counts as withdrawn when the service no longer
- * lists it, after a year at most, or when its URL is gone. So the whole list is read each time.
- * Referenced credentials are downloaded only if they changed, and are kept while temporarily
- * unavailable. */
+ * There is no event for withdrawal, and the service drops old events of valid credentials too. So a
+ * credential counts as withdrawn only when its URL is gone, and the whole list is read each time to
+ * find that out. Referenced credentials are downloaded only if they changed. */
 #include <stdio.h>
 #include <string.h>
 
@@ -143,7 +142,7 @@ static void report_invalid(void *ctx, const char *id, const char *iri, const cha
 
 static enum fc_err add_document(void *ctx, const char *id, struct fc_span bytes)
 {
-    return fc_signed_documents_add(ctx, place_of(id), bytes);
+    return fc_signed_documents_add(ctx, place_of(id), NULL, bytes);
 }
 
 static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -176,7 +175,10 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     err = fc_ces_pointer_check(&pointer, page->body, error);
     if (err != FC_OK)
         return err == FC_E_NOMEM ? err : FC_E_FORMAT;
-    return fc_signed_documents_add(catalogue, page->url, page->body);
+
+    char record_id[FC_FETCH_URL_BYTES];
+    (void)snprintf(record_id, sizeof record_id, "%.*s", (int)strcspn(page->url, "#"), page->url);
+    return fc_signed_documents_add(catalogue, page->url, record_id, page->body);
 }
 
 const struct fc_harvester fc_events_harvester = {.name = "events",
@@ -187,4 +189,5 @@ const struct fc_harvester fc_events_harvester = {.name = "events",
                                                  .build_post_body = request_body,
                                                  .missing_page_impact = missing_page_impact,
                                                  .keeps_pages = true,
+                                                 .records_expire = true,
                                                  .publishes_documents = true};

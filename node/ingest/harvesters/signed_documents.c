@@ -9,7 +9,7 @@
 #include "node/ingest/publish/existing_entries.h"
 
 enum fc_err fc_signed_documents_add(struct fc_catalogue *catalogue, const char *place,
-                                    struct fc_span bytes)
+                                    const char *record_id, struct fc_span bytes)
 {
     struct fc_document document = {0};
     struct fc_error error = {0};
@@ -22,6 +22,8 @@ enum fc_err fc_signed_documents_add(struct fc_catalogue *catalogue, const char *
         err = fc_document_identify(content, &document, &error);
     if (err == FC_OK)
         err = fc_newest_put(catalogue->rdf, document.key, content);
+    if (err == FC_OK && record_id)
+        fc_inventory_record(&catalogue->inventory, record_id, document.key);
     /* An invalid document is only reported. FC_E_BOUND is the document's fault if it comes with a
      * message. */
     if (err == FC_E_JSON || err == FC_E_SUBJECT || err == FC_E_FORMAT ||

@@ -110,13 +110,13 @@ class EventStream(Portal):
 
 
 class Events(Portal):
-    """Credentials events, version 2. A withdrawn credential leaves the list."""
+    """Credentials events, version 2. A withdrawn credential leaves the list and its URL."""
 
     path = "/v2/credentials-events"
 
     def event(self, name):
         """The announcement of a credential."""
-        iri = f"https://offers.example/{name}"
+        iri = f"{self.url}/offers/{name}"
         credential = {
             "@context": ["https://www.w3.org/ns/credentials/v2"],
             "id": iri,
@@ -133,6 +133,8 @@ class Events(Portal):
         }
 
     def answer(self, request):
+        if (name := request.path.removeprefix("/offers/")) in self.live:
+            return as_json(self.event(name)["data"])
         if request.path != self.path:
             return NOT_FOUND
         last = int(request.query.get("lastReceivedID", 0))

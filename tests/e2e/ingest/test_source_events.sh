@@ -1,6 +1,6 @@
 #!/bin/bash
-# A service of credentials events as a source: credentials come in as they are signed, and go when
-# the service lists them no longer, or when there is nothing any more where it says they are.
+# A service of credentials events as a source: credentials come in as they are signed, and go only
+# when there is nothing any more at their URLs.
 . "$(dirname "$0")/../lib.sh"
 
 found solo
@@ -92,14 +92,21 @@ pages_are erased
 says '0 new, 0 changed, 31 unchanged' fc solo source run gx
 pages_are kept
 
-# withdrawn: at its address, by the service; what cannot be had for now stays
+# only what is gone from its address is withdrawn, not what is old, refused or away for now
 rm "$S/docs/1"
-jq 'map(select(.id != "e-jwt"))' "$S/events.json" >"$S/events.new"
-mv "$S/events.new" "$S/events.json"
-says '29 unchanged, 1 deleted' fc solo source run gx
-# Only now: a 404 counts if two live documents, which may be any, answer in the same harvest.
+forget() { # FILTER: the events that leave the list
+    jq "map(select($1 | not))" "$S/events.json" >"$S/events.new"
+    mv "$S/events.new" "$S/events.json"
+}
+forget '.id == "e-jwt"'
+echo 403 >"$S/docs/3.status"
+says '28 unchanged, 0 deleted' fc solo source run gx
 echo 503 >"$S/docs/2.status"
-says '29 unchanged, 1 deleted' fc solo source run gx # the second harvest without the event
+says '28 unchanged, 1 deleted' fc solo source run gx # the second 404
+says '28 unchanged, 0 deleted' fc solo source run gx
+rm "$S/docs/3.status"
+fc solo get "$U/docs/3" >/dev/null || fail "what is refused was deleted"
+fc solo get https://y.example/jwt >/dev/null || fail "a credential was deleted for its event's age"
 fc solo get "$U/docs/2" >/dev/null || fail "what is away for a moment was deleted"
 for _ in first second; do # also when erasure has removed the stored copy
     fc solo erase >/dev/null
@@ -121,7 +128,26 @@ for _ in first second; do
     says '28 unchanged' fc solo source run gx
 done
 
+# many old events are no problem, and do not keep a later withdrawal from being noticed
+forget '(.id | test("^e(1|1.|2.)$"))'
+for _ in 1 2 3 4; do
+    says ' 0 deleted' fc solo source run gx
+    is good || fail "$(fc solo source list)"
+done
+rm "$S/docs/15"
+fc solo source run gx >/dev/null 2>&1
+expect 4 fc solo get "$U/docs/15" 2>/dev/null
+
+# the URL in an event counts also if it is not the credential's ID
+jq '.id = "urn:y:other"' "$S/docs/4" >"$S/docs/other"
+point e-other other
+says ' new' fc solo source run gx
+fc solo get urn:y:other >/dev/null
+rm "$S/docs/other"
+says ' 0 deleted' fc solo source run gx
+says ' 1 deleted' fc solo source run gx
+
 # a service that has lost its memory deletes nothing
 echo '[]' >"$S/events.json"
-says '29 entries are no longer in the source' fc solo source run gx
+says ' 0 deleted' fc solo source run gx
 [ "$(entries)" = 29 ] || fail "$(entries) entries"
