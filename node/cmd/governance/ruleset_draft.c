@@ -6,6 +6,7 @@
 #include "node/governance/summary/ruleset_proposal.h"
 #include "store/core/rules/section.h"
 #include "store/derived/rules/ruleset_file.h"
+#include "store/rdf/shacl/report/shape_mistakes.h"
 #include "store/util/os/file.h"
 #include "store/util/text_encoding.h"
 
@@ -136,6 +137,30 @@ static enum fc_exit check_replacement(struct fc_cli *cli, const struct fc_rulese
     return FC_EXIT_OK;
 }
 
+static void keep_first_mistake(void *ctx, const char *text)
+{
+    struct fc_error *mistake = ctx;
+    if (!mistake->text[0])
+        fc_error_set(mistake, FC_E_FORMAT, "%s", text);
+}
+
+/* Refuses a misspelt SHACL term, because entries would seem to meet a rule that nothing checks.
+ * Only new files are checked, so that rules which are in force still load and can be corrected. */
+static enum fc_err check_spelling(const struct fc_ruleset_file *file, struct fc_error *error)
+{
+    struct fc_error mistake = {0};
+    struct fc_rdf *graph = NULL;
+    enum fc_err err = fc_rdf_create(&graph);
+    if (err == FC_OK)
+        err = fc_ruleset_file_read(file, graph, NULL, error);
+    if (err == FC_OK)
+        err = fc_shape_mistakes_report_misspelt(graph, keep_first_mistake, &mistake);
+    fc_rdf_destroy(graph);
+    if (err == FC_OK && mistake.text[0])
+        return fc_ruleset_file_fail(file, error, "%s", mistake.text);
+    return err;
+}
+
 /* Reads the edit's file number `index` into `added[index]` and puts it in `files`. Settings that
  * the edit leaves open are inherited from the file that it replaces. */
 static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *edit, int index,
@@ -167,6 +192,8 @@ static enum fc_exit add_file(struct fc_cli *cli, const struct fc_ruleset_edit *e
     enum fc_err err = FC_OK;
     if (!file.role)
         err = fc_ruleset_file_detect_role(&file, &error);
+    if (err == FC_OK && file.role != FC_RULESET_CONTEXT)
+        err = check_spelling(&file, &error);
     if (err != FC_OK)
         return refuse(cli, err, &error);
     file.kinds = edit->kinds;

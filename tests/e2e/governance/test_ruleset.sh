@@ -68,9 +68,9 @@ refused 4 "no file" fc one rules remove shapes.ttl "${alice[@]}"
 mkdir other
 sed 's/minCount/mincount/' shapes.ttl >other/shapes.ttl
 sed 's,http://www.w3.org/ns/shacl,https://www.w3.org/ns/shacl,' shapes.ttl >https.ttl
-fc one rules try other/shapes.ttl https.ttl >out 2>&1
-said "write sh:minCount"
-said "not in SHACL's namespace"
+refused 2 "write sh:minCount" fc one rules try other/shapes.ttl
+refused 2 "not in SHACL's namespace" fc one rules try https.ttl
+sed 's/minCount/maxCount/' shapes.ttl >other/shapes.ttl
 fc one rules try "${files[@]}" >out
 said "^1 of 2 entries would not conform; 1 would conform"
 said "dct:title"

@@ -30,7 +30,7 @@ static const char severities[] = "Info Violation Warning ";
 struct finder {
     const struct fc_rdf *graph;
     uint8_t *seen; /* per term, the roles in which it was checked */
-    bool namespace_reported;
+    bool namespace_reported, checks_references;
     void (*report)(void *ctx, const char *text);
     void *ctx;
 };
@@ -138,9 +138,9 @@ static void check_reference(const struct finder *finder, fc_rdf_id shape)
     finder->report(finder->ctx, line);
 }
 
-enum fc_err fc_shape_mistakes_report(const struct fc_rdf *graph,
-                                     void (*report)(void *ctx, const char *text), void *ctx)
+static enum fc_err find_mistakes(struct finder finder)
 {
+    const struct fc_rdf *graph = finder.graph;
     size_t count = 0, highest_id = 0;
     const struct fc_rdf_triple *all = graph ? fc_rdf_all(graph, &count) : NULL;
     if (count == 0)
@@ -151,8 +151,7 @@ enum fc_err fc_shape_mistakes_report(const struct fc_rdf *graph,
         if (last > highest_id)
             highest_id = last;
     }
-    struct finder finder = {
-        .graph = graph, .seen = calloc(highest_id + 1, 1), .report = report, .ctx = ctx};
+    finder.seen = calloc(highest_id + 1, 1);
     if (!finder.seen)
         return FC_E_NOMEM;
 
@@ -168,10 +167,25 @@ enum fc_err fc_shape_mistakes_report(const struct fc_rdf *graph,
         if (triple->p == severity && visit_iri_once(&finder, triple->o, AS_SEVERITY))
             check_term(&finder, iri_of(&finder, triple->o), severities,
                        "it counts as sh:Violation");
-        if ((triple->p == node || triple->p == negation || triple->p == qualified) &&
+        if (finder.checks_references &&
+            (triple->p == node || triple->p == negation || triple->p == qualified) &&
             visit_iri_once(&finder, triple->o, AS_SHAPE))
             check_reference(&finder, triple->o);
     }
     free(finder.seen);
     return FC_OK;
+}
+
+enum fc_err fc_shape_mistakes_report(const struct fc_rdf *graph,
+                                     void (*report)(void *ctx, const char *text), void *ctx)
+{
+    return find_mistakes(
+        (struct finder){.graph = graph, .checks_references = true, .report = report, .ctx = ctx});
+}
+
+enum fc_err fc_shape_mistakes_report_misspelt(const struct fc_rdf *graph,
+                                              void (*report)(void *ctx, const char *text),
+                                              void *ctx)
+{
+    return find_mistakes((struct finder){.graph = graph, .report = report, .ctx = ctx});
 }

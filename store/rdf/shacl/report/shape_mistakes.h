@@ -11,4 +11,9 @@ FC_MUST_USE enum fc_err fc_shape_mistakes_report(const struct fc_rdf *graph,
                                                  void (*report)(void *ctx, const char *text),
                                                  void *ctx);
 
+/* The same without the undefined shapes, which another file may define. The graph need not be
+ * sorted. */
+FC_MUST_USE enum fc_err fc_shape_mistakes_report_misspelt(
+    const struct fc_rdf *graph, void (*report)(void *ctx, const char *text), void *ctx);
+
 #endif
