@@ -45,9 +45,7 @@ static const struct fc_option options[] = {
      FC_FLAG(merge)},
     {"allow-warnings", 0, NULL, "Accept data whose only results are warnings and infos",
      FC_FLAG(allow_warnings)},
-    {"strict", 0, NULL,
-     "Also fail if anything was left unchecked, such as a file to which no shape applies",
-     FC_FLAG(strict)},
+    {"strict", 0, NULL, "Also fail after any other message", FC_FLAG(strict)},
     FC_ARGUMENTS(paths, path_count, "missing argument: a file, a folder, or - for standard input"),
     {0}};
 
@@ -131,9 +129,13 @@ static enum fc_err report_shapes(const struct fc_shape_paths *paths,
                                : FC_VALIDATE_UNCHECKED,
                            "%s", notices[i].text);
 
+    const size_t notice_count = outcome.notice_count;
     enum fc_err err = fc_shape_mistakes_report(paths->loaded.shapes, add_shape_mistake, &outcome);
     if (err == FC_OK)
         err = fc_shape_mistakes_report(paths->loaded.vocabulary, add_shape_mistake, &outcome);
+    /* The compiler's notices count only where their shapes apply, which the validator tells. */
+    report->lacks_constraints =
+        paths->loaded.missing_count > 0 || outcome.notice_count > notice_count;
     const enum fc_err report_err = fc_validate_report_add_outcome(report, &outcome);
     return err == FC_OK ? report_err : err;
 }
@@ -256,8 +258,9 @@ const struct fc_command fc_command_validate = {
             "With --shapes, the command needs no node. If the shapes use owl:imports, it looks for "
             "the imported files among the given files and in their folders. Nothing is "
             "downloaded.\n\n"
-            "The exit status is 0 if the data conforms, 3 if it does not, and 2 if a file cannot "
-            "be read. With --shapes, data that has only warnings does not conform, as in SHACL, "
+            "The exit status is 0 if the data conforms, 3 if it does not or was not fully checked, "
+            "and 2 if a file cannot be read. With --shapes, data that has only warnings does not "
+            "conform, as in SHACL, "
             "unless you give --allow-warnings. With the federation's rules, such data conforms.",
     .example = "fedcat validate catalog.ttl --shapes dcat-ap-shapes.ttl",
     .options = options,

@@ -221,8 +221,12 @@ static bool has_failed(const struct fc_validate_report *report)
 
 static bool is_incomplete(const struct fc_validate_report *report)
 {
-    return report->notice_counts[FC_VALIDATE_UNREADABLE] > 0 ||
+    /* A federation need not have rules for every kind of entry, but shapes that the user names are
+     * meant for all the input. */
+    return report->checked == 0 || report->lacks_constraints ||
+           report->notice_counts[FC_VALIDATE_UNREADABLE] > 0 ||
            report->notice_counts[FC_VALIDATE_INCOMPLETE] > 0 ||
+           (!report->rules && report->notice_counts[FC_VALIDATE_NO_TARGET] > 0) ||
            (report->strict && count_notices(report) > 0);
 }
 

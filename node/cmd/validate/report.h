@@ -21,6 +21,7 @@ struct fc_validate_report {
     bool strict;         /* any notice makes the data fail */
     bool rules;          /* the federation's rules are used, not shapes */
 
+    bool lacks_constraints; /* the shapes have a mistake or a missing import */
     /* Totals for the summary. `counts` has the findings by SHACL severity, `entries` is the number
      * of entries with findings, and `checked` is the number of resources or entries that were
      * checked. */

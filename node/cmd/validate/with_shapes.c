@@ -249,15 +249,16 @@ static enum fc_err prepare_graph(const struct fc_validate_shapes *shapes,
 }
 
 /* Adds the findings and totals of `count` reports, one for each slice, to the outcome. Adds a
- * notice if the validator hit a limit, or if no shape applied. */
+ * notice if the validator hit a limit, if no shape applied, or if one was partly ignored. */
 static void report_all(const struct fc_validate_shapes *shapes, struct fc_validate_data *data,
                        const struct fc_shacl_report *reports, size_t count,
                        struct fc_validate_outcome *outcome)
 {
-    uint64_t checked = 0;
+    uint64_t checked = 0, unchecked = 0;
     const char *limit = NULL;
     for (size_t i = 0; i < count; i++) {
         checked += reports[i].focus_count;
+        unchecked += reports[i].unchecked;
         if (!limit && reports[i].outcome == FC_SHACL_INCOMPLETE)
             limit = reports[i].limit;
     }
@@ -269,6 +270,11 @@ static void report_all(const struct fc_validate_shapes *shapes, struct fc_valida
                            data->name, limit);
     else if (checked == 0)
         report_no_target(shapes, data, outcome);
+    else if (unchecked > 0)
+        fc_validate_notice(outcome, FC_VALIDATE_INCOMPLETE,
+                           "%s: constraints that apply to it could not be checked: correct them, "
+                           "or remove them from the shapes",
+                           data->name);
 }
 
 /* Each slice of the focus nodes has a validator of its own, which holds its report. */

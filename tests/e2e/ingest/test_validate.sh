@@ -99,19 +99,30 @@ lists .line '10003 20003 30003'
 echo "$prefixes ex:d10000 dct:description 'x' ." >more.ttl
 validate 3 large.ttl more.ttl --shapes shapes.ttl --json --merge
 lists .line '20003 30003'
-validate 0 more.ttl --shapes shapes.ttl
+validate 3 more.ttl --shapes shapes.ttl
 has err 'more.ttl: no shape applies to anything in it'
 has out 'Nothing was checked'
-validate 3 more.ttl --shapes shapes.ttl --strict
+echo "$prefixes ex:good a dcat:Dataset ; dct:description 'x' ." >good.ttl
+validate 0 good.ttl --shapes shapes.ttl
+validate 3 good.ttl more.ttl --shapes shapes.ttl
+has out 'Not everything was checked'
+echo '{"@context":"https://e.example/c","@type":"http://www.w3.org/ns/dcat#Distribution","issued":1}' >lost.json
+validate 3 lost.json --shapes shapes.ttl
+has err 'what only the unknown context defines was not checked'
 cat >advice.ttl <<END
 $prefixes
-ex:Advice sh:targetClass dcat:Dataset ; sh:sparql [ sh:select "SELECT ?this {}" ] ;
+ex:Query sh:targetClass dcat:Catalog ; sh:sparql [ sh:select "SELECT ?this {}" ] .
+ex:Advice sh:targetClass dcat:Dataset ;
     sh:property [ sh:path dcat:keyword ; sh:minCount 1 ; sh:severity sh:Warning ] .
 END
 validate 3 data.ttl --shapes advice.ttl
 validate 0 data.ttl --shapes advice.ttl --allow-warnings
 has out 'Conforms: 1 warning'
 has err 'sh:sparql is not part of SHACL Core'
+echo "$prefixes ex:c a dcat:Catalog ." >catalog.ttl
+validate 3 catalog.ttl --shapes advice.ttl --json
+has out '"conforms":false'
+has err 'catalog.ttl: constraints that apply to it could not be checked'
 echo '<https://e.example/a> <' >broken.ttl
 validate 2 broken.ttl absent.ttl data.ttl --shapes shapes.ttl
 has err 'broken.ttl:'
@@ -129,7 +140,8 @@ validate 3 data.ttl --shapes 'a b+c/m.ttl'
 # imports: missing, mapped, by file name, by ontology IRI
 mkdir profile
 echo "$prefixes ex:p owl:imports <https://e.example/v1/core> . ex:s sh:targetNode ex:a ." >profile/p.ttl
-validate 0 data.ttl --shapes profile/p.ttl
+validate 3 data.ttl --shapes profile/p.ttl
+has out 'Not everything was checked'
 has err 'profile/p.ttl imports <https://e.example/v1/core>, which was not found'
 validate 3 data.ttl --shapes profile/p.ttl --import https://e.example/v1/core=shapes.ttl
 cp shapes.ttl profile/core.ttl
@@ -151,7 +163,8 @@ lists '.code + ":" + .property' 'credential:/issuer min_count:dct:description'
 # mistakes in shapes that SHACL ignores are reported
 mistake() { # CONSTRAINTS MESSAGE
     echo "$prefixes ex:S sh:targetClass dcat:Dataset ; sh:property [ sh:path dct:title ; $1 ] ." >own.ttl
-    validate 3 data.ttl --shapes own.ttl --strict
+    validate 3 data.ttl --shapes own.ttl
+    has out 'Not everything was checked'
     has err "$2"
 }
 mistake 'sh:mincount 2' 'sh:mincount is not a term of SHACL, so it is ignored: write sh:minCount'
@@ -168,7 +181,17 @@ has err 'is a folder'
 # the federation's rules
 found one
 refused 4 'specify --shapes' fc one validate data.ttl
-fc one rules add shapes.ttl --key alice.key --key bruno.key --submit --quiet >/dev/null
+add() { fc one rules add "$@" --key alice.key --key bruno.key --submit --quiet; }
+sed 's/minCount/mincount/' shapes.ttl >misspelt.ttl
+refused 2 'misspelt.ttl: sh:mincount is not a term.*nothing was proposed' add misspelt.ttl
+refused 2 'the prefix must be' add shapes.ttl https.ttl
+# constraints outside SHACL Core are no part of the rules, and do not keep shapes from being used
+add shapes.ttl advice.ttl >/dev/null
+expect 0 fc one validate good.ttl >out 2>err
+echo '{"@id":"https://e.example/p","@type":"https://schema.org/Person"}' >person.json
+expect 3 fc one validate person.json >out 2>err
+has out 'Nothing was checked'
+add --fresh shapes.ttl >/dev/null
 expect 3 fc one validate data.ttl data.rdf data.jsonld data.ndjson --json >out 2>err
 [ "$(jq -c '[.results[].line] | sort' out)" = '[2,2,3,3,4,6,7,10]' ] || fail "$(cat out err)"
 
@@ -181,4 +204,5 @@ if have_data dcat-ap-3.0.1/shapes.ttl shapes/healthdcat-ap-5 gaia-x/ontology-251
     validate 3 "$DATA/gaia-x/loire/legal-person-missing-required.jsonld" \
         --shapes "$DATA/gaia-x/ontology-2511/shapes.ttl"
     has out 'gx:registrationNumber is missing'
+    fc one rules try "$DATA"/dcat-ap-3.0.1/shapes*.ttl "$health" >/dev/null
 fi
