@@ -179,6 +179,36 @@ says 0 '1 new' fc hub source run offerings
 says 0 '2 changed' fc hub source run catalogue --take-over
 is "backup small" ids "monthly:>100EUR monthly:<120EUR list:current origin:copy"
 
+# -- a list that is priced in the account's currency --
+mkdir -p "$site/v1" "$site/1.3/account/details"
+cp "$e2e/price-lists/hetzner.json" "$site/v1/server_types"
+echo '{"pricing": {"currency": "USD", "vat_rate": "0"}}' >"$site/v1/pricing"
+cp "$e2e/price-lists/upcloud.json" "$site/1.3/price"
+echo '{"plans": {"plan": []}}' >"$site/1.3/plan"
+echo /1.3/self.json >"$site/1.3/account.moved"
+echo '{"account": {"username": "ann"}}' >"$site/1.3/self.json"
+echo '{"account": {"username": "ann", "currency": "USD"}}' >"$site/1.3/account/details/ann"
+keys_of() { fc hub list --json | grep -o "urn:fedcat:list:$1:[^\"]*" | sort -u; } # MAPPING
+in_dollars() { # MAPPING
+    fc hub get "$(keys_of "$1" | grep -v ':service$' | sed -n 1p)" >offer
+    ! grep -q EUR offer || fail "$1 is in euros: $(cat offer)"
+    grep -q USD offer || fail "$1 is not in dollars: $(cat offer)"
+}
+for list in hetzner:v1/server_types:v1/pricing upcloud:1.3/price:1.3/account/details/ann; do
+    IFS=: read -r name path currency <<<"$list"
+    fc hub source add --any-address --name "$name" "$url/$path" >/dev/null 2>&1
+    says 0 ' new' fc hub source run "$name"
+    in_dollars "$name"
+    says 0 '0 changed' fc hub import --dry-run --from "$url/$path" "$site/$path" "$site/$currency"
+    echo 403 >"$site/$currency.status"
+    ! fc hub source run "$name" >out 2>&1 || fail "$name: $(cat out)"
+    grep -q 'it has no currency' out || fail "$name: $(cat out)"
+    in_dollars "$name"
+    fc hub source remove "$name" >/dev/null 2>&1
+    mapfile -t keys < <(keys_of "$name")
+    fc hub delete --force "${keys[@]}" >/dev/null
+done
+
 # -- other nodes --
 for name in nimbus catalogue offerings; do fc hub source pause $name >/dev/null; done
 start hub

@@ -1,10 +1,10 @@
-# Hetzner Cloud: https://api.hetzner.cloud/v1/server_types (needs a token)
+# Hetzner Cloud: https://api.hetzner.cloud/v1/server_types (needs a token); the currency is at /v1/pricing
 def sites: {
   fsn1: "Falkenstein (DE)", nbg1: "Nuremberg (DE)", hel1: "Helsinki (FI)",
   ash: "Ashburn (US)", hil: "Hillsboro (US)", sin: "Singapore (SG)"
 };
 
-def recognises: .server_types | type == "array";
+def recognises: (.server_types | type == "array") or (.pricing | has("currency") and has("vat_rate"));
 def service: {
   Title: "Hetzner Cloud",
   Provider: "Hetzner Online GmbH",
@@ -14,10 +14,18 @@ def service: {
   Documentation: ["https://www.hetzner.com/privacy-policy-notice"],
   Modified: "2027-01-04"
 };
-def warnings: "the list names no currency, so EUR is assumed. If the account has another, use a copy of this mapping";
-def requests: with_query("page"; .meta.pagination.next_page | values);
-def records: .[].server_types[] | . + {price: (.prices | if . == null or . == [] then null else .[] end)};
-def total: total_of(records; .[0].meta.pagination.total_entries; .[].server_types[]);
+
+# Prices are in the account's currency. A source of the API itself asks for that, and never guesses.
+def can_ask: ($saved | not) and ($url | split("?")[0] // "" | endswith("/v1/server_types"));
+def stated_currency: first(.[].pricing.currency | values) // null;
+def warnings:
+  select(stated_currency == null and (can_ask | not))
+  | "the list names no currency, so EUR is assumed. If the account has another, import the response of /v1/pricing with it";
+def requests: with_query("page"; .meta.pagination.next_page | values), (select(can_ask) | "pricing");
+def records:
+  (stated_currency // (if can_ask then null else "EUR" end)) as $currency
+  | .[].server_types[]? | . + {$currency, price: (.prices | if . == null or . == [] then null else .[] end)};
+def total: total_of(records; first(.[].meta.pagination.total_entries | values) // null; .[].server_types[]?);
 
 # Newer answers say for each site whether a type is sold. The type's own fields count only without that.
 def at_site: .price.location as $site | first(.locations[]? | select(.name == $site)) // null;
@@ -38,10 +46,10 @@ def gigabytes: . / 1099511627776 * 1000 | floor;
 def included_gigabytes:
   (.price.included_traffic // (.included_traffic | select(. > 0)) | gigabytes) // null;
 
-def traffic:
+def traffic($currency):
   if .price_per_tb_traffic and .included_traffic
   then (.included_traffic | gigabytes / 1000) as $included
-    | " + Traffic: \(.price_per_tb_traffic.net | charge("EUR"; "TB"))"
+    | " + Traffic: \(.price_per_tb_traffic.net | charge($currency; "TB"))"
       + if $included > 0 then " (over \($included | decimal) TB)" else "" end
   else "" end;
 
@@ -49,6 +57,7 @@ def traffic:
 def row:
   if .prices == [] then skip("not sold at any site") else . end
   | (.price | need("prices") | .location | need("location")) as $site
+  | (.currency | need("currency, because /v1/pricing could not be read")) as $currency
   | {
     ID: "\(.name | need("name")).\($site)",
     Title: "\(.name | ascii_upcase) (\($site))",
@@ -63,6 +72,6 @@ def row:
     "Included traffic (GB)": included_gigabytes,
     Architecture: .architecture,
     "Dedicated CPU": {dedicated: true, shared: false}[.cpu_type // ""],
-    Price: (.price | "\(.price_hourly.net | charge("EUR"; "hour")) excl. VAT\(traffic)"),
-    "Other plans": (.price | "\(.price_monthly.net | charge("EUR"; "month")) excl. VAT\(traffic)")
+    Price: (.price | "\(.price_hourly.net | charge($currency; "hour")) excl. VAT\(traffic($currency))"),
+    "Other plans": (.price | "\(.price_monthly.net | charge($currency; "month")) excl. VAT\(traffic($currency))")
   };

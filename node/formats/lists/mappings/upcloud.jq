@@ -7,7 +7,7 @@ def sites: {
 };
 def gpu_memory: {L4: 24, L40S: 48, H100: 80, B200: 192, RTXPRO6000: 96};
 
-def recognises: (.prices.zone // .plans.plan) | type == "array";
+def recognises: ((.prices.zone // .plans.plan) | type == "array") or (.account.username | type == "string");
 def service: {
   Title: "UpCloud",
   Provider: "UpCloud",
@@ -17,19 +17,27 @@ def service: {
   Documentation: ["https://upcloud.com/global/privacy-notice/"],
   Modified: "2025-08-11"
 };
+
+# Prices are in the account's currency. If the list does not name it, a source of the API itself asks
+# for the account's name and then for its details, and never guesses.
+def url_path: $url | split("?")[0] // "";
+def can_ask: ($saved | not) and (url_path | test("/1[.]3/(price|plan)$"));
+def stated_currency: first((.[].prices.currency, .[].account.currency) | values) // null;
 def warnings:
-  select(any(.[].prices | values; .currency == null))
-  | "the list names no currency, so EUR is assumed. If the account has another, use a copy of this mapping";
+  select(any(.[]; .prices) and stated_currency == null and (can_ask | not))
+  | "the list names no currency, so EUR is assumed. If the account has another, import the response of /1.3/account/details/NAME with it";
 def requests:
-  ($url | split("?")[0] // "") as $path
-  | if .prices then select($path | endswith("/1.3/price")) | companion("plan")
-    else select($path | endswith("/1.3/plan")) | companion("price") end;
+  if .account then select(url_path | endswith("/1.3/account")) | companion("account/details/\(.account.username | @uri)")
+  elif can_ask | not then empty
+  elif .prices then "plan", (select(.prices.currency == null) | "account")
+  else "price" end;
 
 # Without prices, the plans themselves are the records.
 def records:
   ([.[].plans.plan[]? | {key: .name, value: .}] | from_entries) as $plans
+  | (stated_currency // (if can_ask then null else "EUR" end)) as $currency
   | if any(.[]; .prices) then
-      .[].prices | values | (.currency // "EUR") as $currency | .zone[] | .name as $zone
+      .[].prices | values | .zone[] | .name as $zone
       | to_entries[] | select(.key != "name") | (.key | ltrimstr("server_plan_")) as $name
       | {$zone, $currency, $name, item: .key, cost: .value, plan: $plans[$name]}
     else $plans[] | {name, plan: .} end;
@@ -80,6 +88,7 @@ def storage($category): in_zone + prices("GB-") + {"Service category": $category
 
 def row:
   if .item == null then {ID: (.name | need("name")), Title: .name} + machine
+  elif .currency == null then error("it has no currency, because the account's details could not be read")
   elif .zone | need("zone") | is_test_zone then skip("a test zone")
   elif .item | startswith("server_plan_") then in_zone + prices("") + machine
   elif .item | IN("storage_hdd", "storage_maxiops", "storage_standard") then storage("block-storage")
