@@ -91,7 +91,7 @@ OPERATIONS = {
     "put": (3, writes.putting(writes.replace, edits=True)),
     "xfsc-put": (3, writes.putting(writes.xfsc_put, status="active")),
     "post-event": (2, writes.putting(writes.post_event)),
-    "follow": (1, writes.putting(writes.follow, takes_audience=False)),
+    "follow": (1, writes.putting(writes.follow, takes_audience=False, replaces=False)),
     "delete": (7, writes.delete),
     "set-status": (4, writes.set_status),
     "import": (6, writes.import_catalogue),

@@ -23,7 +23,8 @@ def live_offers(federation, participant):
             if versions != {None} and "/portal/" not in key]
 
 
-def putting(route, any_release=False, edits=False, takes_audience=True, status=None):
+def putting(route, any_release=False, edits=False, takes_audience=True, status=None,
+            replaces=True):
     """An operation that sends a new version of an offer, or its text to another audience."""
     def operation(federation, step):
         writer = Writer.pick(federation, step, any_release=any_release)
@@ -35,7 +36,8 @@ def putting(route, any_release=False, edits=False, takes_audience=True, status=N
             federation.new_marker(step, writer.participant, key)
         audience = writer.audience(step) if takes_audience else None
         answer = route(writer, step, key, marker, audience)
-        writer.check_accepted(answer, writer.can_put(key, audience) and (
+        may_write = replaces or writer.feed.cells["offer", key] == {None}
+        writer.check_accepted(answer, may_write and writer.can_put(key, audience) and (
             writer.has(key) or not edits) and not (old and old.marker == marker))
         writer.put(key, marker, audience, answer.outcome, status=status)
         return answer.outcome

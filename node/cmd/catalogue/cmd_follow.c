@@ -8,6 +8,7 @@
 #include "node/formats/input/documents.h"
 #include "node/ingest/crawl/page_download.h"
 #include "node/ingest/harvesters/follow.h"
+#include "node/ingest/harvesters/followed.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/existing_entries.h"
 #include "node/state/config/outbound.h"
@@ -61,6 +62,7 @@ struct work {
     const struct input *input;
     struct fc_publisher publisher; /* connected while a page is gone through */
     struct fc_hash participant;
+    struct fc_followed followed;
     struct fc_batch *batch;
     struct fc_hash held[FC_FOLLOW_PAGE * 8]; /* keys in the batch */
     size_t held_count;
@@ -135,17 +137,31 @@ static enum fc_err add(struct work *work, const char *place, struct fc_span byte
 {
     struct fc_document document;
     enum fc_err err = fc_document_identify(bytes, &document, NULL);
-    struct fc_hash key_hash = fc_key_hash(fc_span_str(err == FC_OK ? document.key : ""));
+    char key[FC_KEY_BYTES_MAX + 1];
+    (void)snprintf(key, sizeof key, "%s", err == FC_OK ? document.key : "");
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     fc_document_finish(&document);
     if (err == FC_OK && fc_held_is_restricted(&work->publisher, &key_hash)) {
         /* The node would refuse the whole page, every time. */
         skip(work, place, "skipped, because its key is that of a restricted offer");
         return FC_OK;
     }
+    if (err != FC_OK) { /* the batch says what is wrong with it */
+        return err == FC_E_NOMEM ? err : fc_batch_add(work->batch, place, bytes);
+    }
+    bool is_claimed;
+    err = fc_followed_claim(&work->followed, &work->publisher, &key_hash, bytes, &is_claimed);
+    if (err == FC_OK && !is_claimed) {
+        char text[FC_KEY_BYTES_MAX + 160];
+        (void)snprintf(text, sizeof text,
+                       "skipped, because follow did not publish the entry %s. To let later events "
+                       "replace that entry, delete it",
+                       key);
+        skip(work, place, text);
+        return FC_OK;
+    }
     if (err == FC_OK) {
         err = make_room(work, key_hash);
-    } else if (err != FC_E_NOMEM) {
-        err = FC_OK; /* the batch says what is wrong with it */
     }
     return err == FC_OK ? fc_batch_add(work->batch, place, bytes) : err;
 }
@@ -173,7 +189,8 @@ static enum fc_err document(void *ctx, const char *place, struct fc_span content
 static enum fc_err page(void *ctx)
 {
     struct work *work = ctx;
-    return work->batch ? fc_batch_flush(work->batch) : FC_OK;
+    enum fc_err err = fc_followed_sync(&work->followed);
+    return err == FC_OK && work->batch ? fc_batch_flush(work->batch) : err;
 }
 
 static enum fc_exit report(struct work *work, enum fc_exit status)
@@ -299,7 +316,11 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return cli->status;
     }
     work.participant = work.publisher.participant;
+    enum fc_err err = fc_followed_init(&work.followed, &work.publisher);
     close_batch(&work);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "cannot open the list of followed documents in follow/");
+    }
     fc_config_apply_outbound(&cli->home);
     struct fc_source source = {0};
     struct fc_follow_setup setup = {.home = &cli->home,
@@ -319,6 +340,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = follow_with(&work, &setup);
     }
     fc_credential_destroy(setup.credential);
+    fc_followed_finish(&work.followed);
     return status;
 }
 

@@ -186,5 +186,40 @@ is skipped 1
 follow 0 --any-address
 is events 0
 
+# an event replaces only what following has published
+revise() { # NAME YEAR
+    sed -i "s/\"issuanceDate\": \"..../\"issuanceDate\": \"$2/" "$S/docs/$1"
+}
+by_hand() { # NAME: publishes a later version than the service has
+    sed 's/"issuanceDate": "..../"issuanceDate": "2030/' "$S/docs/$1" >"$SCRATCH/$1.json"
+    fc b publish "$SCRATCH/$1.json" >/dev/null 2>&1
+}
+document own
+by_hand own
+by_hand 2 # a correction of what was followed
+revise 1 2025
+event e6 "$(good own)" "$(good 1)" "$(good 2)"
+follow 3 --any-address
+is published 1
+is skipped 2
+told "follow did not publish the entry $U/docs/own"
+held 1
+for name in own 2; do fc b get "$U/docs/$name" | cmp - "$SCRATCH/$name.json"; done
+# release 0.7 saved only the position: its entries are updated, but none by an older copy
+rm "$SCRATCH"/b/follow/*.documents
+sed -i 's/Offer 3/Offer three/' "$S/docs/3"
+document later
+event e7 "$(good 3)" "$(good own)"
+follow 3 --any-address
+is published 1
+is skipped 1
+held 3
+fc b get "$U/docs/own" | cmp - "$SCRATCH/own.json"
+by_hand later
+revise later 2031
+event e8 "$(good later)"
+follow 3 --any-address
+is published 0
+
 expect 2 fc b follow "$U" --once --patience soon 2>"$SCRATCH/err"
 told "is not a duration"
