@@ -80,7 +80,7 @@ fc solo delete "$U/docs/own" >/dev/null
 pages_are kept
 fc solo delete "$U/docs/7" >/dev/null
 pages_are erased
-says '1 new, 0 changed, 30 unchanged' fc solo source run gx
+says '1 new, 0 changed, 30 unchanged' fc solo source run gx --take-over
 pages_are kept
 
 # one is renewed: what was said of it before holds no longer, and is nobody's fault
