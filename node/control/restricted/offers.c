@@ -14,6 +14,7 @@
 #include <stdlib.h>
 
 #include "node/control/restricted/dataset_parts.h"
+#include "node/control/restricted/document_checks.h"
 #include "node/control/restricted/group_check_cache.h"
 #include "node/control/restricted/restricted_rule.h"
 #include "node/control/restricted/rewrite.h"
@@ -34,9 +35,10 @@ static enum fc_err check_groups_confirmed(const struct fc_group_rewrite *rewrite
     const struct fc_home *home = owner->context.home;
     if (!home || fc_mark_find(home, FC_MARK_UNCONFIRMED, owner->participant.b) == FC_E_MISSING)
         return FC_OK;
-    return refuse(rewrite, FC_E_DENIED,
-                  "a recovery may have put a removed member back into the participant's groups: "
-                  "the node's operator must check them, and then run fedcat group confirm");
+    return refuse(
+        rewrite, FC_E_DENIED,
+        "after a recovery, the participant's groups may have a member that they should not: "
+        "the node's operator must check them, and then run fedcat group confirm");
 }
 
 /* Encrypts the offer with the group's current key, and adds it to the delta. */
@@ -118,8 +120,12 @@ static enum fc_err put_public(struct fc_group_rewrite *rewrite,
             "show it to everybody",
             owner->has_index ? "import" : "new --replace --discard-groups");
     }
-    if (!target->is_restricted)
-        return fc_rewrite_add_op(rewrite, &op, target->content);
+    if (!target->is_restricted) {
+        const bool may_reveal = !is_explicitly_public && target->content;
+        const enum fc_err err =
+            may_reveal ? fc_rewrite_check_labels(rewrite, target->content->bytes) : FC_OK;
+        return err == FC_OK ? fc_rewrite_add_op(rewrite, &op, target->content) : err;
+    }
     if (!is_explicitly_public)
         return refuse(rewrite, FC_E_DENIED, FC_OFFER_NEEDS_AUDIENCE);
 

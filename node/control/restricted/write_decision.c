@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 
+#include "node/control/restricted/document_checks.h"
 #include "node/control/restricted/rewrite.h"
 #include "node/state/home/foreign_heads.h"
-#include "store/derived/offers/exchange.h"
 
 void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch)
 {
@@ -59,26 +59,6 @@ static enum fc_err check_reserved(const struct fc_group_rewrite *rewrite, const 
         return FC_OK;
     return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
                                "deleting a restricted offer needs the right to read");
-}
-
-/* Refuses exchange rates that are older than those in the feed. */
-static enum fc_err check_rates(const struct fc_group_rewrite *rewrite)
-{
-    const struct fc_author *author = rewrite->request->author;
-    const struct fc_group_context *context = &rewrite->owner.context;
-    const struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_RATES_KEY));
-    enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < author->content_count && err == FC_OK; i++) {
-        struct fc_buf held = {0};
-        struct fc_error reason;
-        if (fc_hash_eq(&author->contents[i].key_hash, &key_hash) &&
-            fc_replica_content(context->replica, &author->participant, &key_hash, &held) == FC_OK &&
-            fc_exchange_check_order(fc_buf_span(&held), author->contents[i].bytes, context->now_ms,
-                                    &reason) != FC_OK)
-            err = fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "%s", reason.text);
-        fc_buf_finish(&held);
-    }
-    return err;
 }
 
 /* Checks the requester's rights and each operation's key, and notes whether the request has puts or
@@ -217,7 +197,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
     if (err == FC_OK)
         err = check_request(&rewrite);
     if (err == FC_OK)
-        err = check_rates(&rewrite);
+        err = fc_rewrite_check_order(&rewrite);
     if (err == FC_OK && !rewrite.owner.has_index)
         err = detect_lost_index(&rewrite);
     out->uses_groups = rewrite.owner.has_index || rewrite.owner.index_err != FC_OK ||

@@ -74,6 +74,18 @@ static const char *read_subject(const struct fc_json_view *statement, struct fc_
     return typed ? fc_json_view_text(fc_json_view_get(subject, "encodedList")) : NULL;
 }
 
+uint64_t fc_status_list_since_ms(struct fc_span document)
+{
+    struct parsed_list parsed;
+    struct fc_credential verdict;
+    const bool is_list = open_list(document, &parsed) == FC_OK &&
+                         read_subject(parsed.statement, &(struct fc_status_list){0});
+    close_list(&parsed);
+    if (!is_list || fc_credential_check(document, NULL, 0, &verdict) != FC_OK)
+        return 0;
+    return verdict.valid_from_ms;
+}
+
 enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits)
 {
     struct fc_buf packed = {0};

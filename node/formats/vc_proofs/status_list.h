@@ -30,6 +30,10 @@ struct fc_standing_source {
  * Multibase prefix. May return FC_E_FORMAT or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits);
 
+/* Returns the start of a list's validity, or 0 if it states none or the document is no status list.
+ * The signature is not checked. */
+uint64_t fc_status_list_since_ms(struct fc_span document);
+
 void fc_status_list_finish(struct fc_status_list *list);
 
 /* Finds the issuer's newest list under that URL; if there is none, `list->gap` says why. The caller

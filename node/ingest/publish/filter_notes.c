@@ -16,7 +16,7 @@ static void report_unread(const struct fc_reporter *reporter, const char *key,
     static const char *const effects[] = {
         [FC_UNREAD_HOSTING] = "counts against the filter hosting-only; state each site's country",
         [FC_UNREAD_JURISDICTION] =
-            "counts against the filter jurisdiction-only; state each party's country",
+            "counts against the filter jurisdiction-only; state each party's and site's country",
         [FC_UNREAD_CERTIFICATE] = "voids the certificate; give only its name, status and dates",
         [FC_UNREAD_PRICE] =
             "keeps its plan out of price filters; state only the conditions that the manual lists",

@@ -106,8 +106,7 @@ void fc_label_warnings_after_write(struct fc_publisher *publisher, const struct 
         fc_buf_clear(&warnings->forecast);
     apply_forecast(warnings);
     for (uint32_t i = 0; i < write->content_count && succeeded; i++)
-        fc_sent_labels_add(&warnings->sent, &write->contents[i].key_hash, write->contents[i].bytes,
-                           write->audience.group == NULL);
+        fc_sent_labels_add(&warnings->sent, &write->contents[i].key_hash, write->contents[i].bytes);
 }
 
 void fc_label_warnings_preview(struct fc_publisher *publisher, const char *key,

@@ -11,8 +11,6 @@ struct fc_publisher;
 struct fc_sent_labels {         /* all zero is empty */
     uint64_t documents, labels; /* how many of each were sent */
     struct fc_buf offers;       /* the offers that the first few labels list */
-    struct fc_buf public_ids;   /* key hashes of all the ids that public labels list */
-    struct fc_buf payload;      /* scratch space for a decoded JWT */
     struct fc_arena arena;
 };
 
@@ -21,11 +19,11 @@ void fc_sent_labels_finish(struct fc_sent_labels *sent);
 /* Records the labels in a document that was published. Only a document that may hold a label is
  * parsed. */
 void fc_sent_labels_add(struct fc_sent_labels *sent, const struct fc_hash *key_hash,
-                        struct fc_span document, bool is_public);
+                        struct fc_span document);
 
-/* Warns of labels that reveal a restricted offer, or that do not count. For the latter, it must
- * wait until the node has validated the labels. After a large run it does not wait, and names the
- * command that shows the results. Returns true if it waited and the validation has finished. */
+/* Warns of labels that do not count. It must wait until the node has validated the labels. After a
+ * large run it does not wait, and names the command that shows the results. Returns true if it
+ * waited and the validation has finished. */
 bool fc_sent_labels_report(struct fc_sent_labels *sent, struct fc_publisher *publisher);
 
 #endif

@@ -295,3 +295,19 @@ bool fc_credential_is_plain(const struct fc_signed_credential *credential)
 {
     return credential->is_token || is_plain(credential->json);
 }
+
+/* Looks for the types that fc_label_read accepts, where "ompliance" matches with either "c" or "C",
+ * and for "eyJ", with which an enclosed JWT begins. Of a JWT, the payload is searched. */
+bool fc_label_may_be_in(struct fc_span document)
+{
+    struct fc_jwt jwt;
+    struct fc_buf payload = {0};
+    if (document.len > 0 && document.data[0] != '{' && fc_jwt_split(document, &jwt) &&
+        fc_base64url_decode(jwt.payload, &payload) == FC_OK)
+        document = fc_buf_span(&payload);
+    const bool may_be_in = fc_span_contains(document, "LabelCredential") ||
+                           fc_span_contains(document, "ompliance") ||
+                           fc_span_contains(document, "eyJ");
+    fc_buf_finish(&payload);
+    return may_be_in;
+}

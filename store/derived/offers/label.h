@@ -33,6 +33,9 @@ struct fc_label {
     uint32_t status_count;
 };
 
+/* A quick test that saves parsing. It is false only for a document without a label. */
+bool fc_label_may_be_in(struct fc_span document);
+
 /* Reads a label into the arena. Returns FC_E_FORMAT if the credential is not a label, or
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_label_read(const struct fc_signed_credential *credential,

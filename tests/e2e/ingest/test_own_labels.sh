@@ -183,10 +183,11 @@ run publish site.ndjson
 run reading-key new
 run group new partners
 run publish secret.ndjson --for partners
+expect 2 fc shop publish secret-label.ndjson >out 2>&1
+said "the label lists a restricted offer, and would reveal its ID"
 run publish secret-label.ndjson --for partners
-not_said "a public label lists"
 eventually 120 is secret current
 run labels
 said "^$o/secret  (restricted)"
 run publish secret-label.ndjson --public
-said "a public label lists your restricted offer $o/secret"
+said "1 published"

@@ -31,6 +31,10 @@ put shop shop.site
 becomes secret read_by_hub attested:gaia-x-l2
 put hub 'house.status_list(LIST, [1], validFrom=moment(seconds=-60))'
 becomes gaia-x-l2:revoked attestations hub key:$s/secret "${reader[@]}"
+# An older status list does not undo that.
+py 'print(house.status_list(LIST, validFrom=moment(seconds=-600)))' >older.jwt
+! fc hub publish older.jwt >out 2>&1 || fail "an older status list has replaced a newer one"
+grep -q "older than the published one" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
 
 # A restricted label attests a restricted offer, and never a public one.
 put shop 'shop.offer("open")'
