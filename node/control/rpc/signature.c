@@ -6,6 +6,7 @@
 #include "node/control/rpc/entry_warnings.h"
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
+#include "store/core/replica/state.h"
 #include "store/search/run/query.h"
 #include "store/util/cache.h"
 
@@ -90,7 +91,10 @@ static enum fc_err add_candidate(void *replica, const struct fc_hash *participan
     if (err != FC_OK)
         return err;
     const struct fc_certificate *certificate = &about.certificate->certificate;
-    return fc_did_choice_add(choice, content, certificate->name, certificate->url);
+    err = fc_did_choice_add(choice, content, certificate->name, certificate->url);
+    if (fc_hash_eq(participant, &((const struct fc_replica *)replica)->operator_id))
+        choice->source.is_operators = fc_span_eq(content, fc_buf_span(&choice->document));
+    return err;
 }
 
 /* -- what is said of a document ---------------------------------------------------------------- */

@@ -68,8 +68,12 @@ static uint64_t read_seconds(struct period *period, const struct fc_json_view *p
 static void merge(struct checking *c, const struct fc_credential *one)
 {
     uint64_t from_ms = c->out->valid_from_ms, until_ms = c->out->valid_until_ms;
+    const bool has_strangers_key =
+        c->out->has_strangers_key ||
+        (one->source.text[0] && !one->source.vouched && !one->source.is_operators);
     if (!c->any || one->state > c->out->state)
         *c->out = *one;
+    c->out->has_strangers_key = has_strangers_key;
     fc_verdict_narrow(c->out, from_ms, until_ms);
     fc_verdict_narrow(c->out, one->valid_from_ms, one->valid_until_ms);
     c->any = true;

@@ -120,6 +120,7 @@ const char *fc_standing_gap_name(enum fc_standing_gap gap);
 struct fc_credential_source {
     char text[128]; /* the participant that published the DID document; NUL-terminated */
     bool vouched;   /* its certificate names that DID; or the DID holds its key itself */
+    bool is_operators; /* this node's operator has published the DID document */
     bool listed;    /* the governors list the key for a trusted issuer, which also vouches for it */
 };
 
@@ -159,6 +160,7 @@ struct fc_credential {
     char algorithm[16];
     struct fc_chain chain;
     struct fc_credential_source source;
+    bool has_strangers_key; /* some signer's is neither vouched for, nor from this node's operator */
     /* What all of the document's statements have in common, signed or not; 0: not said. */
     uint64_t valid_from_ms, valid_until_ms;
     enum fc_credential_period period; /* by the reader's clock */

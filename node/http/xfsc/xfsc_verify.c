@@ -205,6 +205,14 @@ static void judge(struct fc_http_call *call, const struct fc_credential *credent
         findings->public_key = credential->key_id;
         findings->unvouched = credential->source.text[0] && !credential->source.vouched;
     }
+    /* Any member can publish a document for any DID, and clients look only at the status. */
+    if (findings->checked && credential->has_strangers_key) {
+        fc_xfsc_refuse(call, 422, "verification_error",
+                       "Signature check failed: a signer's DID document was published by a "
+                       "participant whose certificate does not name that DID. This node's operator "
+                       "can vouch for it by publishing the same document.");
+        return;
+    }
     if (credential->valid_from_ms > 0)
         findings->issued_ms = credential->valid_from_ms;
     findings->dateless = findings->issued_ms == 0;
