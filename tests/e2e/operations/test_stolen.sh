@@ -68,12 +68,15 @@ mv "$SCRATCH/a" "$SCRATCH/loot"
 mkdir "$SCRATCH/recovery-keys"
 cp -p "$SCRATCH"/safe/recovery-*.key "$SCRATCH/recovery-keys"
 fc a restore "$SCRATCH/backup" --recovery "$SCRATCH/recovery-keys" --via "$(page hub)" --stolen
-has_gaps a "reading-key-withdrawn Operator of a, reading-key-withdrawn Tenant"
+unconfirmed="groups-unconfirmed Operator of a, groups-unconfirmed Tenant"
+has_gaps a "$unconfirmed, reading-key-withdrawn Operator of a, reading-key-withdrawn Tenant"
 eventually 60 is_reader "cannot read"
 put hub secret --for sellers
-refused 5 "reading-key import" put a early --for partners
+expect 5 put a early --for partners
 fc a reading-key import "$SCRATCH/safe" >"$SCRATCH/out"
 grep -q "^group   buyers of Tenant" "$SCRATCH/out" || fail "the groups are not listed"
+refused 5 "fedcat group confirm" put a early --for partners # the thief may have added a reader
+fc a group confirm --all </dev/null
 has_gaps a "reading-key-unsaved Operator of a, reading-key-unsaved Tenant"
 start a
 put a after --for partners

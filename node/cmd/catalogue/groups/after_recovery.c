@@ -5,8 +5,8 @@
  *
  * FC_MARK_UNLISTED: the operator has yet to be shown who is in the groups.
  *
- * FC_MARK_UNCONFIRMED: the feed's last versions may be lost, and with them the removal of a member.
- * Restricted publishing waits for `fedcat group confirm`.
+ * FC_MARK_UNCONFIRMED: a thief may have added a member, or the removal of one may be lost with the
+ * feed's last versions. Restricted publishing waits for `fedcat group confirm`.
  *
  * The "group index" is the entry that lists a participant's groups; without it there are none. */
 #include "node/cmd/catalogue/groups/after_recovery.h"
@@ -70,10 +70,18 @@ enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client
     bool is_published = has_entry(client, participant, FC_READING_KEY_ENTRY);
     /* A participant with neither a published reading key nor groups has nothing to withdraw or
      * replace. */
-    if (!is_published && !has_entry(client, participant, index.text))
+    const bool has_groups = has_entry(client, participant, index.text);
+    if (!is_published && !has_groups)
         return FC_EXIT_OK;
 
     enum fc_exit status = update_mark(cli, FC_MARK_STOLEN, participant, true);
+    if (status == FC_EXIT_OK && has_groups) {
+        status = update_mark(cli, FC_MARK_UNCONFIRMED, participant, true);
+        fc_cli_warn(cli,
+                    "the thief may have added readers. Restricted offers are refused until you "
+                    "have checked them, and run fedcat group confirm --as %.12s",
+                    fc_hex_of(participant));
+    }
     if (status != FC_EXIT_OK || !is_published)
         return status;
 

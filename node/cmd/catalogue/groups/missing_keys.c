@@ -17,7 +17,8 @@ static const struct {
      "; fedcat reading-key import of your copy replaces it. Without groups, fedcat reading-key new "
      "does too"},
     {"groups-unconfirmed", "groups", "restricted publishing waits for ",
-     ", because a removed member may be back in a group, and a replaced reading key may be current "
+     ", because a group may have a removed or unknown member, and a replaced reading key may be "
+     "current "
      "again; check the members, repeat any such replacement, then run fedcat group confirm --all"},
     {"reading-key-unsaved", "unsaved", "the reading key was never exported for ", SAVE_ADVICE},
     {"recovery-key-unsaved", "unsaved", "the recovery key was never exported for ", SAVE_ADVICE},
