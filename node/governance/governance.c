@@ -10,6 +10,7 @@
 #include "node/governance/takedowns.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
+#include "store/core/ledger/cut_off.h"
 #include "store/util/config/quantity.h"
 #include "store/util/pack.h"
 
@@ -46,6 +47,53 @@ static enum fc_exit check_rule(struct fc_cli *cli, struct fc_client *client,
 }
 
 /* `is_last`: no later record can have replaced it, as happens in a file of all records. */
+/* A machine that is restored without current records bases its recovery on the certificate in its
+ * backup, which then displaces all later ones (protocol.md, 11.5.5). Returns what that would undo,
+ * or NULL. */
+static const char *undone_by_recovery(const struct fc_ledger *ledger,
+                                      const struct fc_certificate *recovery)
+{
+    struct fc_participant member;
+    if (fc_ledger_participant(ledger, &recovery->participant, &member) != FC_OK ||
+        member.certificate->certificate.g <= recovery->g)
+        return NULL;
+    bool has_older_key = false;
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type == FC_RECORD_REVOCATION && held->revocation.g >= recovery->g &&
+            fc_hash_eq(&held->revocation.participant, &member.id))
+            return "the member's readmission";
+        has_older_key |= held->record.type == FC_RECORD_CERTIFICATE &&
+                         held->certificate.g <= recovery->g &&
+                         fc_key_eq(&held->certificate.feed_key,
+                                   &member.certificate->certificate.feed_key);
+    }
+    return has_older_key ? NULL : "a later change of the feed key, and every node would drop the feed";
+}
+
+static enum fc_exit check_recovery(struct fc_cli *cli, struct fc_client *client,
+                                   const struct fc_record *record, const char *line)
+{
+    struct fc_certificate recovery;
+    struct fc_ledger *ledger = NULL;
+    if (record->type != FC_RECORD_CERTIFICATE || fc_certificate_parse(record, &recovery) != FC_OK ||
+        recovery.floor != FC_PROVISIONAL_FLOOR)
+        return FC_EXIT_OK;
+    const enum fc_exit status = fc_ledger_load_from(cli, client, FC_LEDGER_DECISIONS, &ledger);
+    if (status != FC_EXIT_OK)
+        return status;
+    const char *undone =
+        fc_ledger_find(ledger, &record->hash) ? NULL : undone_by_recovery(ledger, &recovery);
+    fc_ledger_destroy(ledger);
+    if (!undone)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "%s: refused, because it was made from an old backup. It would undo %s. The member "
+                "must restore into an empty home, with --via URL",
+                line, undone);
+    return FC_EXIT_REFUSED;
+}
+
 static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, struct fc_span bytes,
                                bool is_last, enum fc_submitted *became)
 {
@@ -55,6 +103,9 @@ static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, str
     enum fc_err err = fc_record_parse(bytes, &record);
     if (err == FC_OK) {
         fc_record_line(&record, line);
+        const enum fc_exit status = check_recovery(cli, client, &record, line);
+        if (status != FC_EXIT_OK)
+            return status;
         err = fc_client_submit_record(client, bytes, &hash);
     }
     *became = err == FC_OK        ? FC_SUBMITTED_NEW

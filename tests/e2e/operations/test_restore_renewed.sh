@@ -35,3 +35,21 @@ grep -q "$old" "$SCRATCH/said" || fail "a node that was added again is not kept:
 put a last
 eventually 60 holds hub last
 knows hub "$old"
+
+# After a renewal and a new feed key, the announcement from that old backup would drop the feed.
+fc hub admit "$SCRATCH/a.app" --key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" \
+    --out "$SCRATCH/again.cert" --submit
+eventually 60 same_digest hub a
+fc a backup "$SCRATCH/second"
+fc hub admit "$SCRATCH/a.app" --key "$SCRATCH/alice.key" --key "$SCRATCH/bruno.key" \
+    --out "$SCRATCH/third.cert" --submit
+put hub after-renewal
+eventually 60 holds a after-renewal
+fc a recover "Operator of a" --recovery "$SCRATCH/safe-a/recovery-operator.key"
+put a newest
+eventually 60 holds hub newest
+lose a
+expect 1 fc a restore "$SCRATCH/second" --recovery "$SCRATCH/safe-a" --wait 1s
+expect 5 fc hub submit "$SCRATCH/a/new-node.fcr" 2>"$SCRATCH/said"
+grep -q "every node would drop the feed" "$SCRATCH/said" || fail "$(cat "$SCRATCH/said")"
+holds hub newest
