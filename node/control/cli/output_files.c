@@ -111,6 +111,11 @@ static struct fc_output_rule rule_for(const struct fc_cli *cli, unsigned mode)
                                    .kept = tell_kept};
 }
 
+enum fc_err fc_output_remove(const struct fc_cli *cli, const char *path)
+{
+    return fc_output_file_remove(path, rule_for(cli, 0));
+}
+
 static enum fc_err open_file(const struct fc_ledger *ledger, const char *path, struct fc_span next,
                              struct fc_output_rule rule, struct fc_output_file *file)
 {

@@ -17,4 +17,7 @@ FC_MUST_USE enum fc_err fc_output_write(const struct fc_cli *cli, const struct f
 FC_MUST_USE enum fc_err fc_output_open(const struct fc_cli *cli, const char *path, unsigned mode,
                                        struct fc_output_file *file);
 
+/* Removes a file that an earlier run may have written. */
+FC_MUST_USE enum fc_err fc_output_remove(const struct fc_cli *cli, const char *path);
+
 #endif

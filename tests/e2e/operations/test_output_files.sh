@@ -84,6 +84,14 @@ document=$(grep -rl third out/files)
 cp -p own "$document"
 writes export --dir out/files
 is_kept "$document" own
+# Publishing the folder does not revive what has been revoked since.
+fc hub set-status revoked "$key" >/dev/null
+writes export --dir out/files
+[[ -e $document.revoked && ! -e $document ]] || fail "a revoked entry looks active: $(find out/files)"
+fc hub delete "$key" >/dev/null
+writes publish out/files
+expect 4 fc hub get "$key" 2>/dev/null
+fc hub publish docs --quiet >/dev/null
 cp -p own out/restricted
 writes export --restricted --out out/restricted
 is_kept out/restricted own

@@ -138,29 +138,29 @@ static enum fc_err write_line(void *ctx, const struct fc_export_document *docume
     return err;
 }
 
-/* DIR/<participant>/<H(key)>.<ending> */
+/* DIR/<participant>/<H(key)>.<ending>. Unless the entry is active, its status follows as a further
+ * ending, so that publishing the folder does not revive it. */
 static enum fc_err write_file(const struct export *export, const struct fc_message_entry *entry,
                               struct fc_span content)
 {
-    static const char json[] = "json";
-    char feed[65], name[65], *path = NULL;
-    bool is_json = memmem(entry->entry.media_type.data, entry->entry.media_type.len, json, 4);
+    const char *directory = export->input->directory;
+    char feed[65], name[65], path[PATH_MAX], marked[PATH_MAX + 16];
+    const bool is_json = fc_span_contains(entry->entry.media_type, "json");
     fc_hex(entry->participant.b, 8, feed);
     fc_hex(entry->entry.key_hash.b, 16, name);
-    if (asprintf(&path, "%s/%s", export->input->directory, feed) < 0)
-        return FC_E_NOMEM;
-    bool made = (mkdir(export->input->directory, 0777) == 0 || errno == EEXIST) &&
-                (mkdir(path, 0777) == 0 || errno == EEXIST);
-    free(path);
-    if (!made)
+    snprintf(path, sizeof path, "%s/%s", directory, feed);
+    if ((mkdir(directory, 0777) != 0 && errno != EEXIST) ||
+        (mkdir(path, 0777) != 0 && errno != EEXIST))
         return FC_E_IO;
-    if (asprintf(&path, "%s/%s/%s.%s", export->input->directory, feed, name,
-                 is_json ? json : "jwt") < 0) {
-        return FC_E_NOMEM;
-    }
-    enum fc_err err = fc_output_write(export->cli, NULL, path, content, 0644);
-    free(path);
-    return err;
+    if (snprintf(path, sizeof path, "%s/%s/%s.%s", directory, feed, name,
+                 is_json ? "json" : "jwt") >= (int)sizeof path)
+        return FC_E_BOUND;
+    if (entry->entry.status == FC_STATUS_ACTIVE)
+        return fc_output_write(export->cli, NULL, path, content, 0644);
+
+    snprintf(marked, sizeof marked, "%s.%s", path, fc_status_name(entry->entry.status));
+    const enum fc_err err = fc_output_write(export->cli, NULL, marked, content, 0644);
+    return err == FC_OK ? fc_output_remove(export->cli, path) : err;
 }
 
 static enum fc_err export_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
@@ -208,9 +208,8 @@ static void warn_of_losses(const struct export *export)
 {
     if (export->inactive > 0)
         fc_cli_warn(export->cli,
-                    "the files carry no status, so publishing them would make %" PRIu64
-                    " deprecated, ended or revoked %s active. To leave a federation, use fedcat "
-                    "move",
+                    "%" PRIu64 " deprecated, ended or revoked %s: their file names end in the "
+                    "status, and fedcat publish skips them. To leave a federation, use fedcat move",
                     export->inactive, fc_cli_entries(export->inactive));
     if (export->restricted > 0)
         fc_cli_warn(export->cli,
