@@ -50,7 +50,8 @@ JQ
 
 # -- a source --
 pages
-fc hub source add "$url/first.json?key=zyxwvut" --any-address --name nimbus --map nimbus.jq >/dev/null
+fc hub source add "$url/first.json?key=zyxwvut" --any-address --name nimbus --map nimbus.jq \
+    --public >/dev/null
 says 0 '4 new' fc hub source run nimbus
 is "m s" ids "monthly:<15EUR origin:copy list:current"
 is "" ids "origin:own OR list:stale"
@@ -117,7 +118,8 @@ rm -r amnesic/sources/nimbus
 mv "$site/first.json" whole.json
 page first "" s:5
 edit first '.total = 1'
-fc amnesic source add "$url/first.json?key=zyxwvut" --any-address --name nimbus --map nimbus.jq >/dev/null
+fc amnesic source add "$url/first.json?key=zyxwvut" --any-address --name nimbus --map nimbus.jq \
+    --public >/dev/null
 says 3 'fedcat delete --home .*amnesic <' fc amnesic source run nimbus
 is urn:fedcat:list:nimbus:m cat amnesic/sources/nimbus/unowned
 mv whole.json "$site/first.json"
