@@ -236,16 +236,18 @@ static enum fc_exit change_governors(struct fc_cli *cli, struct input *input,
 }
 
 /* A node that came lately, or is cut off, may not know of participants whom others admitted. */
-static bool is_apart(struct fc_cli *cli, const struct fc_ledger *ledger)
+static void warn_if_apart(struct fc_cli *cli, const struct fc_ledger *ledger)
 {
     struct fc_client *client = NULL;
     struct fc_message_status status;
     if (fc_client_open(cli, &client) != FC_OK)
-        return false;
+        return;
     bool apart = fc_client_status(client, &status) == FC_OK && status.running &&
                  status.core.in_sync_with == 0 && fc_ledger_node_count(ledger) != 1;
+    if (apart)
+        fc_cli_warn(cli, "this node is not in sync with any peer: participants that only other "
+                         "nodes know will be missing from the next charter (see fedcat status)");
     fc_client_close(client);
-    return apart;
 }
 
 /* Gives `next` the list of what counts today, and has it signed and written. */
@@ -254,12 +256,8 @@ static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
 {
     struct fc_buf body = {0}, carry = {0};
     enum fc_exit status = FC_EXIT_REFUSED;
-    if (!input->common.records && !input->common.allow_lapse && is_apart(cli, ledger)) {
-        fc_cli_warn(cli, "this node is not in sync with any peer, so the next charter would drop "
-                         "the participants and decisions that only other nodes know. See fedcat "
-                         "status. If those nodes are gone, add --allow-lapse");
-        return FC_EXIT_REFUSED;
-    }
+    if (!input->common.records)
+        warn_if_apart(cli, ledger);
     next->carried_count = 0;
     next->carried = (struct fc_hash){{0}};
     enum fc_err err = carry_over(input, ledger, next, &carry);

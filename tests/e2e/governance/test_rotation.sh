@@ -68,11 +68,11 @@ done
 offer "$SCRATCH/docs" d4
 fc one publish "$SCRATCH/docs" | grep -q "1 published"
 eventually 60 fc two get https://offers.example/d4
-# who writes the next charter where the others are not heard of is refused
+# who writes the next charter where the others are not heard of is told what may be missing
 stop two
 alone() { [ "$(fc one status --json | field peers_in_sync)" = 0 ]; }
 eventually 60 alone
-expect 5 fc one charter rotate --name "Lonely" --key "$SCRATCH/alice.key" --out "$SCRATCH/lonely.fcr" \
+fc one charter rotate --name "Lonely" --key "$SCRATCH/alice.key" --out "$SCRATCH/lonely.fcr" \
     >/dev/null 2>"$SCRATCH/err"
 grep -q "not in sync with any peer" "$SCRATCH/err" || fail "not told: $(cat "$SCRATCH/err")"
 
