@@ -112,7 +112,8 @@ static void keep_recorded_digests(const struct comparison *comparison,
                                      "accept %s",
                                      offer->key, row->key);
         offer->sha256 = recorded->sha256;
-        offer->title = recorded->title ? recorded->title : offer->title;
+        if (!fc_hash_is_zero(&recorded->title_sha256))
+            offer->title_sha256 = recorded->title_sha256;
         if (was_edited || !fc_hash_is_zero(&recorded->linked_sha256))
             offer->linked_sha256 = recorded->linked_sha256;
     }

@@ -29,7 +29,7 @@ static enum fc_err look_up_offers(struct fc_own_row *own, struct fc_arena *arena
     enum fc_err err = own->offers_now ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         own->offers_now[i] = (struct fc_register_offer){.key = own->row.offers[i].key};
-        err = fc_offer_read_digests(client, &own->member, arena, &own->offers_now[i]);
+        err = fc_offer_read_digests(client, &own->member, &own->offers_now[i]);
         err = err == FC_E_MISSING ? FC_OK : err;
     }
     return err;

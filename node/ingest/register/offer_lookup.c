@@ -3,8 +3,6 @@
 #include "node/control/cli/registers_client.h"
 #include "store/model/description/document.h"
 
-enum { TITLE_BYTES_MAX = 256 };
-
 struct search {
     struct fc_offer_lookup *lookup;
     const struct fc_hash *holder;
@@ -18,13 +16,6 @@ static struct fc_span span_of(const struct fc_hash *hash)
 static struct fc_hash subject_hash(const struct fc_hash *holder, const char *subject)
 {
     return fc_hash2("fedcat.subject.1", span_of(holder), fc_span_str(subject));
-}
-
-/* A row has room for the titles of its largest number of offers, unless they are very long. */
-static const char *copy_title(struct fc_arena *arena, const struct fc_document *document)
-{
-    const bool fits = document->name && strlen(document->name) <= TITLE_BYTES_MAX;
-    return fits ? fc_arena_copy(arena, fc_span_str(document->name)) : NULL;
 }
 
 /* Records which entry has this subject. If a second entry has it too, the key is set to NULL to
@@ -41,7 +32,8 @@ static enum fc_err add_subject(const struct search *search, const struct fc_docu
     }
     const struct fc_register_offer offer = {.key = fc_arena_copy(&lookup->arena, key),
                                             .sha256 = fc_sha256(content),
-                                            .title = copy_title(&lookup->arena, document)};
+                                            .title_sha256 =
+                                                fc_register_title_digest(document->name)};
     if (!offer.key)
         return FC_E_NOMEM;
     return fc_hash_map_add(&lookup->subjects, span_of(&name), &offer, sizeof offer);
@@ -87,7 +79,7 @@ static enum fc_err resolve_subject(struct fc_offer_lookup *lookup, const struct 
 }
 
 enum fc_err fc_offer_read_digests(struct fc_client *client, const struct fc_hash *holder,
-                                  struct fc_arena *arena, struct fc_register_offer *offer)
+                                  struct fc_register_offer *offer)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
     struct fc_buf content = {0};
@@ -95,7 +87,7 @@ enum fc_err fc_offer_read_digests(struct fc_client *client, const struct fc_hash
     if (err == FC_OK) {
         struct fc_document document = {0};
         if (fc_document_read(fc_buf_span(&content), &document, NULL) == FC_OK)
-            offer->title = copy_title(arena, &document);
+            offer->title_sha256 = fc_register_title_digest(document.name);
         fc_document_finish(&document);
         offer->sha256 = fc_sha256(fc_buf_span(&content));
         err = fc_client_linked_digest(client, holder, offer->key, &offer->linked_sha256);
@@ -107,8 +99,7 @@ enum fc_err fc_offer_read_digests(struct fc_client *client, const struct fc_hash
 enum fc_err fc_offer_lookup_resolve(struct fc_offer_lookup *lookup, const struct fc_holder *holder,
                                     struct fc_register_offer *offer)
 {
-    const enum fc_err err =
-        fc_offer_read_digests(lookup->client, &holder->id, &lookup->arena, offer);
+    const enum fc_err err = fc_offer_read_digests(lookup->client, &holder->id, offer);
     return err == FC_E_MISSING ? resolve_subject(lookup, holder, offer) : err;
 }
 

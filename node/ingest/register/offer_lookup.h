@@ -20,11 +20,10 @@ struct fc_offer_lookup { /* set `client`; the rest starts as zero */
 
 void fc_offer_lookup_finish(struct fc_offer_lookup *lookup);
 
-/* Sets the digests and the title, in `arena`, that the offer with this key has now. They stay zero
- * if its document is withheld. Returns FC_E_MISSING if the holder has no such entry, or the errors
- * of the node. */
+/* Sets the digests that the offer with this key has now. They stay zero if its document is
+ * withheld. Returns FC_E_MISSING if the holder has no such entry, or the errors of the node. */
 FC_MUST_USE enum fc_err fc_offer_read_digests(struct fc_client *client,
-                                              const struct fc_hash *holder, struct fc_arena *arena,
+                                              const struct fc_hash *holder,
                                               struct fc_register_offer *offer);
 
 /* Looks up `offer->key` in the holder's feed, and sets the offer's digests.

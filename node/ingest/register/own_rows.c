@@ -116,11 +116,11 @@ static enum fc_err add_missing_titles(struct fc_client *client, struct fc_arena 
     enum fc_err err = offers ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < row->offer_count && err == FC_OK; i++) {
         struct fc_register_offer now = row->offers[i];
-        if (!now.title)
-            err = fc_offer_read_digests(client, &row->holder, arena, &now);
+        if (fc_hash_is_zero(&now.title_sha256))
+            err = fc_offer_read_digests(client, &row->holder, &now);
         err = err == FC_E_MISSING ? FC_OK : err;
         offers[i] = row->offers[i];
-        offers[i].title = now.title;
+        offers[i].title_sha256 = now.title_sha256;
     }
     row->offers = offers;
     return err;

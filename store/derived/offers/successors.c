@@ -5,7 +5,6 @@
 #include "store/derived/offers/assembly.h"
 #include "store/model/codes/schemes.h"
 #include "store/util/ascii.h"
-#include "store/util/text/words.h"
 
 enum {
     /* A row records its offers' titles when it lists them. So many of them are also read as they
@@ -17,32 +16,33 @@ enum {
 
 /* -- titles ------------------------------------------------------------------------------------ */
 
-bool fc_offer_has_title(const struct fc_document *document, const char *title)
+static bool has_title_digest(const struct fc_document *document, const struct fc_hash *digest)
 {
-    char wanted[FC_REGISTER_TEXT_BYTES_MAX], own[FC_REGISTER_TEXT_BYTES_MAX];
-    if (!document || !title || !title[0])
-        return false;
-    const struct fc_span folded =
-        fc_span(wanted, fc_fold(fc_span_str(title), wanted, sizeof wanted));
-    for (uint32_t i = 0; i < document->about.titles.count; i++) {
-        const struct fc_span text = fc_span_str(document->about.titles.items[i].text);
-        if (fc_span_eq(folded, fc_span(own, fc_fold(text, own, sizeof own))))
+    for (uint32_t i = 0; i < document->about.titles.count && !fc_hash_is_zero(digest); i++) {
+        const struct fc_hash own = fc_register_title_digest(document->about.titles.items[i].text);
+        if (fc_hash_eq(&own, digest))
             return true;
     }
     return false;
 }
 
-/* Sets `*title` to that of the holder's entry with this key, or to NULL. The run keeps it, because
- * all the holder's offers ask for the same ones. */
-static enum fc_err read_title(struct fc_attester *attester, const char *key, const char **title)
+bool fc_offer_has_title(const struct fc_document *document, const char *title)
+{
+    const struct fc_hash digest = fc_register_title_digest(title);
+    return document && has_title_digest(document, &digest);
+}
+
+/* Sets `*digest` to that of the title of the holder's entry with this key, or to zero. The run
+ * keeps it, because all the holder's offers ask for the same ones. */
+static enum fc_err read_title(struct fc_attester *attester, const char *key, struct fc_hash *digest)
 {
     struct fc_offer_run *run = attester->run;
     const struct fc_hash *holder = &attester->stored->participant;
     const struct fc_hash hash =
         fc_hash2("fedcat.title.1", fc_span(holder->b, sizeof holder->b), fc_span_str(key));
-    const char *const *known = fc_hash_map_get(&run->titles, fc_span(hash.b, sizeof hash.b));
+    const struct fc_hash *known = fc_hash_map_get(&run->titles, fc_span(hash.b, sizeof hash.b));
     fc_offer_job_watch(attester->job, fc_offer_name_of_key(holder, key));
-    *title = known ? *known : NULL;
+    *digest = known ? *known : (struct fc_hash){{0}};
     if (known)
         return FC_OK;
 
@@ -50,14 +50,13 @@ static enum fc_err read_title(struct fc_attester *attester, const char *key, con
     struct fc_stored_entry stored;
     struct fc_document document = {0};
     const enum fc_err err = fc_assembly_read_service(run, holder, key, &arena, &stored);
-    if (err == FC_OK && fc_document_read(stored.content, &document, NULL) == FC_OK && document.name)
-        *title = fc_arena_copy(&run->arena, fc_span_str(document.name));
+    if (err == FC_OK && fc_document_read(stored.content, &document, NULL) == FC_OK)
+        *digest = fc_register_title_digest(document.name);
     fc_document_finish(&document);
     fc_arena_finish(&arena);
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    return fc_hash_map_add(&run->titles, fc_span(hash.b, sizeof hash.b), (const void *)title,
-                           sizeof *title);
+    return fc_hash_map_add(&run->titles, fc_span(hash.b, sizeof hash.b), digest, sizeof *digest);
 }
 
 /* -- numbers ----------------------------------------------------------------------------------- */
@@ -133,15 +132,15 @@ enum fc_err fc_offer_is_successor(struct fc_attester *attester, const struct fc_
     const struct fc_document *document = attester->document;
     *is_successor = fc_offer_has_title(document, row->service) || cites(document, row->number);
     for (uint32_t i = 0; i < row->offer_count && !*is_successor; i++)
-        *is_successor = fc_offer_has_title(document, row->offers[i].title);
+        *is_successor = has_title_digest(document, &row->offers[i].title_sha256);
     if (*is_successor || !claims_scheme(document, row->scheme))
         return FC_OK;
 
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < row->offer_count && i < CURRENT_TITLES_MAX && err == FC_OK; i++) {
-        const char *title = NULL;
+        struct fc_hash title;
         err = read_title(attester, row->offers[i].key, &title);
-        *is_successor = *is_successor || fc_offer_has_title(document, title);
+        *is_successor = *is_successor || has_title_digest(document, &title);
     }
     return err;
 }

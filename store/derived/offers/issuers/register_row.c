@@ -4,11 +4,20 @@
 #include "store/util/append.h"
 #include "store/util/date.h"
 #include "store/util/json/view_load.h"
+#include "store/util/text/words.h"
 
 #define ACTIVE   "CertificationActive"
 #define INACTIVE "CertificationInactive"
 
 enum { DAY_MS = 24 * 60 * 60 * 1000 };
+
+struct fc_hash fc_register_title_digest(const char *title)
+{
+    char folded[FC_REGISTER_TEXT_BYTES_MAX];
+    if (!title || !title[0])
+        return (struct fc_hash){{0}};
+    return fc_sha256(fc_span(folded, fc_fold(fc_span_str(title), folded, sizeof folded)));
+}
 
 static bool differs(const struct fc_hash *listed, const struct fc_hash *now)
 {
@@ -92,7 +101,7 @@ void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out
         const struct fc_register_offer *offer = &row->offers[i];
         fc_buf_text(out, i > 0 ? ",{\"@id\":" : ",\"makesOffer\":[{\"@id\":");
         fc_json_put_span(out, fc_span_str(offer->key));
-        write_member(out, "name", offer->title);
+        write_hash(out, "titleSha256", &offer->title_sha256);
         write_hash(out, "sha256", &offer->sha256);
         write_hash(out, "linkedSha256", &offer->linked_sha256);
         fc_buf_text(out, i + 1 < row->offer_count ? "}" : "}]");
@@ -138,8 +147,8 @@ static enum fc_err read_offers(const struct fc_json_view *list, struct fc_arena 
         struct fc_register_offer *offer = &offers[out->offer_count++];
         if (!read_text(item, "@id", &offer->key) || !offer->key)
             return FC_E_FORMAT;
-        if (!read_text(item, "name", &offer->title))
-            offer->title = NULL;
+        if (!read_hash(item, "titleSha256", &offer->title_sha256))
+            offer->title_sha256 = (struct fc_hash){{0}};
         if (!read_hash(item, "sha256", &offer->sha256))
             offer->sha256 = (struct fc_hash){{0}};
         if (!read_hash(item, "linkedSha256", &offer->linked_sha256))

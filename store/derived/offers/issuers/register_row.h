@@ -14,8 +14,13 @@ struct fc_register_offer {
     /* The digests of its document and of the entries that it linked (linked_digest.h) when it was
      * listed. Each is zero if it is unknown. */
     struct fc_hash sha256, linked_sha256;
-    const char *title; /* when it was listed; NULL if it is unknown */
+    struct fc_hash title_sha256; /* likewise; see fc_register_title_digest */
 };
+
+/* The SHA-256 of a title without case, accents and surplus white space, or zero for NULL or "". A
+ * row holds no title itself, so that it is neither found by one nor keeps one that was taken down.
+ */
+struct fc_hash fc_register_title_digest(const char *title);
 
 /* Whether a digest that both know has changed. */
 bool fc_register_offer_was_edited(const struct fc_register_offer *listed,
