@@ -97,12 +97,14 @@ static enum fc_err find_private_entries(struct fc_harvest_work *work, enum fc_er
     work->nothing_public =
         refused || (work->held_back.public_entries == 0 && work->held_back.hidden_entries > 0);
     /* `saw_all_public` permits the withdrawal of published entries that now seem private. So it
-     * requires a certain refusal, or an anonymous crawl that read everything. */
+     * requires a certain refusal, or an anonymous crawl that read everything. But once the operator
+     * has chosen to restrict a source, a missing page must not keep its private records public. */
     if (refused)
         work->saw_all_public = requires_credential;
     else
         work->saw_all_public =
-            !fc_work_lacks_public_page(work) && !fc_catalogue_has_gaps(&download->catalogue);
+            !work->state.was_filtered ||
+            (!fc_work_lacks_public_page(work) && !fc_catalogue_has_gaps(&download->catalogue));
     return FC_OK;
 }
 

@@ -40,11 +40,9 @@ static enum fc_err note_if_exposed(void *ctx, const struct fc_message_entry *mes
     return err == FC_OK ? fc_harvest_keys_add(&search->replacements, &replacement) : err;
 }
 
-/* A harvest that has missed a page could not publish all the replacements. */
 static bool may_clean(const struct fc_harvest_work *work)
 {
-    return work->source->exposure.is_in_entries && !work->options->dry_run &&
-           !fc_work_is_incomplete(work);
+    return work->source->exposure.is_in_entries && !work->options->dry_run;
 }
 
 enum fc_err fc_work_delete_exposed(struct fc_harvest_work *work)
@@ -53,10 +51,13 @@ enum fc_err fc_work_delete_exposed(struct fc_harvest_work *work)
     if (!may_clean(work))
         return FC_OK;
     (void)fc_source_exposed_key(work->source, search.api_key);
-    (void)fc_list_key(work->source->exposure.url, search.list_key);
+    /* The offers on a missing page still link the old list entry. */
+    const bool is_complete = !fc_work_is_incomplete(work);
+    if (is_complete)
+        (void)fc_list_key(work->source->exposure.url, search.list_key);
 
     enum fc_err err = fc_held_entries(&work->publisher, note_if_exposed, &search);
-    if (err == FC_OK)
+    if (err == FC_OK && is_complete)
         err = fc_harvest_keys_merge(&work->old_keys, &search.replacements);
     search.own = &work->restricted.own_keys;
     if (err == FC_OK)
@@ -71,7 +72,7 @@ enum fc_err fc_work_delete_exposed(struct fc_harvest_work *work)
 enum fc_err fc_work_end_exposure(struct fc_harvest_work *work)
 {
     struct fc_source stored;
-    if (!may_clean(work) || work->publisher.review.held > 0)
+    if (!may_clean(work) || fc_work_is_incomplete(work) || work->publisher.review.held > 0)
         return FC_OK;
     /* Read the settings again, because the operator may have changed them during the harvest. */
     const enum fc_err err = fc_source_find(work->home, work->source->name, &stored);

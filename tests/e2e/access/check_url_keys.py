@@ -21,6 +21,7 @@ class UrlKeys(unittest.TestCase):
     def setUp(self):
         self.name = "key" + self.id().rsplit(".test_", 1)[1].replace("_", "")
         self.public, self.private = ["trees"], ["shelters"]
+        self.lacks_page = False
         self.server = serve(self, self.respond)
         self.url = self.server.url + "/catalog.ttl"
         self.addCleanup(fedcat, "source", "remove", self.name)
@@ -31,15 +32,18 @@ class UrlKeys(unittest.TestCase):
         values = parse_qs(query)
         has_key = any(it in ([KEY], [NEW_KEY]) for it in values.values())
         names = self.private if "page" in values else self.public
+        base = self.url if "page" in values or not query else f"{self.url}?{query}"
         text = PREFIXES + "".join(
-            f'<{self.url}{query and "?"}{query}#{it}> a dcat:Dataset ; '
+            f'<{base}#{it}> a dcat:Dataset ; '
             f'dct:title "{self.name}-{it}" ; '
             f'dcat:landingPage <{self.url}?view=1{query and "&"}{query}> .\n'
             for it in names if has_key or it in self.public)
         if "page" not in values:
             next_page = f"{self.url}?{query}{query and '&'}page=2"
             text += f'<{self.url}> a hydra:PagedCollection ; hydra:nextPage "{next_page}" .\n'
-        else:
+        elif self.lacks_page:
+            text += f'<{self.url}?page=2> hydra:previousPage "{self.url}?page=0" .\n'
+        if "page" in values:
             text += f'<{self.url}?page=2> a hydra:PagedCollection .\n'
         etag = f'"{hashlib.sha256(text.encode()).hexdigest()}"'
         if asked.headers.get("If-None-Match") == etag:
@@ -101,7 +105,7 @@ class UrlKeys(unittest.TestCase):
         self.assertIn(KEY, (HOME / "sources" / self.name / "source.json").read_text())
         self.assertIn(NEW_KEY, (HOME / "sources/second/source.json").read_text())
 
-    def test_published_before(self):
+    def harvest_as_before(self):
         """Settings with an empty "url_key" make the node harvest as release 0.7 did."""
         file = HOME / "sources" / self.name / "source.json"
         file.parent.mkdir(parents=True)
@@ -111,6 +115,18 @@ class UrlKeys(unittest.TestCase):
         self.assertIn(KEY, fedcat("export").stdout)
         file.write_text(json.dumps(settings))
 
+    def test_published_before_with_a_missing_page(self):
+        """An incomplete harvest still takes back the key and the private records that it sees."""
+        self.lacks_page = True
+        self.harvest_as_before()
+        self.add(f"{self.url}?api_key={NEW_KEY}", "--no-public")
+        self.assertIn("missing", self.harvest())
+        self.assertEqual(self.published(), ["trees"])
+        self.assertNotIn(KEY, fedcat("export").stdout)
+
+    def test_published_before(self):
+        """The entries are published again without the key."""
+        self.harvest_as_before()
         self.assertNotIn(KEY, self.shown())
         self.assertIn("Replace the key", fedcat("source", "list").stdout)
         self.assertNotIn("Replace the key", request("GET", "/v1/sources")[1])

@@ -24,7 +24,10 @@ static void remove_secrets(struct fc_source *source)
 {
     char advice[FC_SOURCE_TEXT_BYTES];
     /* A key that has been published is no secret, and the source still has to replace it. */
-    if (source->url_key[0] && !fc_source_exposure_text(source, advice)) {
+    const bool is_exposed = fc_source_exposure_text(source, advice) != NULL;
+    if (!is_exposed && !source->exposure.is_in_entries)
+        source->exposure.url[0] = 0;
+    if (source->url_key[0] && !is_exposed) {
         source->url_key[0] = 0;
         fc_source_pause(source);
     }
