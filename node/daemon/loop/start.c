@@ -131,7 +131,8 @@ static enum fc_err open_replica(struct fc_daemon *d)
     }
     if (err == FC_E_MISSING) {
         fc_cli_warn(d->cli,
-                    "%s: this node has not joined a federation yet (see fedcat init, fedcat join)",
+                    "%s: this node has not joined a federation yet (see fedcat init, fedcat join), "
+                    "or has lost its database (see fedcat repair)",
                     d->cli->home.path);
         d->cli->status = FC_EXIT_MISSING;
     } else if (err != FC_OK && !fc_journal_error_print(d->cli, err, &damage)) {
