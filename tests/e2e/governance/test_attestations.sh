@@ -31,6 +31,7 @@ stop agency
 put hub 'house.status_list(LIST, [2], validFrom=moment(seconds=-60))'
 becomes gaia-x-l2:revoked state shop b
 stop shop
+fc hub delete https://house.example/list >/dev/null
 put hub 'house.status_list(LIST, validFrom=moment(-2))'
 is gaia-x-l2:revoked state hub b
 start shop
@@ -84,6 +85,7 @@ becomes b hits hub attested:secnumcloud
 fc agency register withdraw "$key" >/dev/null 2>&1
 becomes "" hits hub attested:secnumcloud
 is withdrawn describe hub "$key" .lifecycle
+fc agency delete "$key" >/dev/null
 import || true
 becomes b hits hub attested:secnumcloud
 

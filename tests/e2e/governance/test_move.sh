@@ -74,7 +74,7 @@ buyer=$(id_of shop Buyer) shop=$(id_of shop "Shop Cloud")
 runs 0 shop backup backup
 
 runs 0 shop export --participant "Shop Cloud" --dir files
-said "2 deprecated, ended or revoked entries active"
+said "2 deprecated, ended or revoked entries: their file names end in the status"
 said "3 restricted offers were left out"
 runs 0 hub export --participant Hub --dir rules
 [ "$(find rules -type f | wc -l)" = "$(listing hub Hub | wc -l)" ] || fail "rule entries were exported"

@@ -111,7 +111,7 @@ is tagus hits shop "attested:gaia-x-l1"
 # Only the newest status list counts, whoever deletes it or sets its status. On a tie, any revocation does.
 put shop 'shop.offer("c"), label("c", status=(LIST, 7))'
 is gaia-x-l2:status_list_missing state c
-put shop 'Signer(house.did, "forged").status_list(LIST)'
+put shop 'Signer(house.did, "forged").status_list(LIST, validFrom="2026-01-01T00:00:00Z")'
 is gaia-x-l2:status_list_missing state c
 put shop 'house.status_list(LIST, [6, 8], validFrom="2026-02-01T00:00:00Z", validUntil=moment(3))'
 is gaia-x-l2:current state c
@@ -125,6 +125,7 @@ is gaia-x-l2:revoked state c
 put shop 'shop.offer("c")'
 fc shop set-status revoked https://house.example/list >/dev/null
 is gaia-x-l2:revoked state c
+fc shop delete https://house.example/list >/dev/null # an older list cannot replace it
 for day in 02-15 03-01; do
     put shop "house.status_list(LIST, validFrom='2026-${day}T00:00:00Z')"
     is gaia-x-l2:revoked state c

@@ -147,7 +147,7 @@ static void join_files(const struct command_shell *shell, const char *one, const
     fc_buf_finish(&bytes);
 }
 
-#define HOSTED "apply --node-key none --country FR --url https://h.example "
+#define HOSTED "apply --node-key none --country FR "
 
 static void each_record_of_a_file_is_handled_and_told(void **state)
 {
@@ -157,14 +157,15 @@ static void each_record_of_a_file_is_handled_and_told(void **state)
         {"key new recovery alpha", 0, "", NULL},
         {"key new feed beta", 0, "", NULL},
         {"key new recovery beta", 0, "", NULL},
-        {HOSTED "--keys alpha --name Alpha --out alpha.fcr", 0, "", NULL},
-        {HOSTED "--keys beta --name Beta --out beta.fcr", 0, "", NULL},
+        {HOSTED "--keys alpha --name Alpha --url https://h.example --out alpha.fcr", 0, "", NULL},
+        {HOSTED "--keys beta --name Beta --url https://b.example --out beta.fcr", 0, "", NULL},
     };
     static const struct command_case admitted[] = {
         {"admit both.fcr --key alice.key --out both.cert", 0,
          "certificate of Alpha (FR)\n  signatures    1 of 2\ncertificate of Beta (FR)\n",
          ": Alpha (FR), https://h.example"},
-        {"cosign both.cert --key bruno.key --json", 0, "\"complete\":true", "may be a duplicate"},
+        {"cosign both.cert --key bruno.key --json", 0, "\"complete\":true",
+         NULL},
         {"submit both.cert", 0, NULL, "Alpha (FR): accepted"},
         {"submit both.cert", 0, NULL, "Beta (FR): accepted"},
         {"participants", 0, "Alpha", NULL},

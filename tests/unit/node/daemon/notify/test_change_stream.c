@@ -81,6 +81,8 @@ static void expect_heartbeats(struct subscriber *it, const char *lines)
 static struct subscriber subscribe(struct fc_test_case *test)
 {
     struct subscriber it = {.test = test, .now_us = 20000 * day_us};
+    test->other.certificate.not_before_ms++; /* so that acme's entries have precedence */
+    fc_test_certify(&test->other, &test->fed);
     fc_test_admit(&test->a, &test->fed, &test->other);
     fc_test_publish_one(&test->a, &test->acme, "urn:earlier", "{}");
     write_log(&it);
