@@ -324,7 +324,8 @@ static enum outcome test(struct fc_span condition, double value)
     if ((const uint8_t *)end != operand.data + operand.len)
         return INVALID;
     const char *sign = value < limit ? "<" : ">";
-    return fc_span_contains(relation, value == limit ? "=" : sign) ? HOLDS : FAILS;
+    const bool holds = fc_span_contains(relation, value == limit ? "=" : sign);
+    return holds ? HOLDS : FAILS;
 }
 
 /* Without conditions, two sections are for other and for negative numbers, and three are for

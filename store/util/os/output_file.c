@@ -291,7 +291,7 @@ enum fc_err fc_output_file_write(const char *path, struct fc_output_rule rule, s
 
 /* -- logs -------------------------------------------------------------------------------------- */
 
-static enum fc_err set_aside(struct fc_output_log *log)
+static enum fc_err move_to_copy(struct fc_output_log *log)
 {
     char copy[PATH_MAX];
     struct old_file old;
@@ -322,7 +322,7 @@ enum fc_err fc_output_log_open(const char *path, struct fc_output_rule rule, boo
     if (!is_stream(real))
         memcpy(log->path, real, strlen(real) + 1);
     if (log->path[0] && !appends)
-        err = set_aside(log);
+        err = move_to_copy(log);
     if (err != FC_OK)
         return err;
     log->stream = fopen(real, "ae");

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The filters by which a buyer chooses a cloud service. What is unknown never passes one that
 # promises something.
+# shellcheck disable=SC2154 # the sourced files set these variables
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/e2e/cloud_offers.sh
 . "$(dirname "$0")/../cloud_offers.sh"

@@ -41,10 +41,10 @@ register valid
 finds certified:iso-27001 "compute copy large"
 
 # A new ID does not shed a withdrawal. It follows the offer's title and the certificate's number.
-renamed() { # TITLE [DESCRIPTION]
+renamed() { # ID TITLE [DESCRIPTION]
     import_offers --max-delete 10 <<END
 ID,Type,Title,Description,Certifications
-https://alpha.example/$id,Service,$1,${2:-},ISO 27001
+https://alpha.example/$1,Service,$2,${3:-},ISO 27001
 https://alpha.example/mail,Service,Mail,,ISO 27001
 END
 }
@@ -54,24 +54,24 @@ row() { # NUMBER STATUS OFFER
     quietly register import register.csv --as audit.example
 }
 quietly delete --as audit.example "$(fc hub register list --as audit.example --json | jq -r '.rows[0].key')"
-id=first renamed "Vault Plus"
+renamed first "Vault Plus"
 row IS-700412 valid first
 finds certified:iso-27001 "first mail"
 row IS-700412 withdrawn first
 finds certified:iso-27001 mail
 
-id=second renamed "VAULT plus"
+renamed second "VAULT plus"
 finds kind:service "mail second"
 finds certified:iso-27001 mail
 eventually 30 is_marked second
-id=third renamed Strongroom "Certificate no. IS-700412."
+renamed third Strongroom "Certificate no. IS-700412."
 finds kind:service "mail third"
 finds certified:iso-27001 mail
-id=fourth renamed Strongroom "Certificate no. IS-7004129."
+renamed fourth Strongroom "Certificate no. IS-7004129."
 finds certified:iso-27001 "fourth mail"
 
 # A valid row about the new ID goes before the withdrawal.
-id=fifth renamed "Vault Plus"
+renamed fifth "Vault Plus"
 finds kind:service "fifth mail"
 finds certified:iso-27001 mail
 row IS-800100 valid fifth
