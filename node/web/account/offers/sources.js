@@ -91,7 +91,7 @@ async function openSourceList(page) {
       return await send("POST", path, { json, query: audience.query() });
     } catch (problem) {
       if (/** @type {any} */ (problem).code !== "SOURCE_AUDIENCE") throw problem;
-      if (!(await askToConfirm(t("offers.source_key_ask"), t("offers.source_add")))) return {};
+      if (!(await askToConfirm(t("offers.error.SOURCE_AUDIENCE"), t("offers.source_add")))) return {};
       return send("POST", path, { json, query: [["public", "true"]] });
     }
   };
