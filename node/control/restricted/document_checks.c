@@ -19,36 +19,26 @@ static enum fc_err check_status_list(struct fc_span held, struct fc_span next, u
                         "revocations: sign it again with a later validFrom");
 }
 
-static enum fc_err check_replacement(const struct fc_group_rewrite *rewrite,
-                                     const struct fc_content *content, bool is_rates)
+enum fc_err fc_rewrite_check_order(const struct fc_group_rewrite *rewrite,
+                                   const struct fc_rewrite_target *target)
 {
     const struct fc_group_context *context = &rewrite->owner.context;
+    const struct fc_span next = target->content->bytes;
+    const bool is_rates = fc_span_eq(target->op->key, fc_span_str(FC_RATES_KEY));
+    /* A JWT begins with "eyJ", also in its envelope. */
+    if (!is_rates && !fc_span_contains(next, "encodedList") && !fc_span_contains(next, "eyJ"))
+        return FC_OK;
+
     struct fc_buf held = {0};
     struct fc_error reason;
     enum fc_err err = FC_OK;
-    if (fc_replica_content(context->replica, &rewrite->request->author->participant,
-                           &content->key_hash, &held) == FC_OK &&
-        !fc_span_eq(fc_buf_span(&held), content->bytes))
-        err = (is_rates ? fc_exchange_check_order : check_status_list)(
-            fc_buf_span(&held), content->bytes, context->now_ms, &reason);
+    if (fc_replica_content(context->replica, &rewrite->owner.participant, &target->op->key_hash,
+                           &held) == FC_OK &&
+        !fc_span_eq(fc_buf_span(&held), next))
+        err = (is_rates ? fc_exchange_check_order : check_status_list)(fc_buf_span(&held), next,
+                                                                       context->now_ms, &reason);
     fc_buf_finish(&held);
     return err == FC_OK ? FC_OK : fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "%s", reason.text);
-}
-
-enum fc_err fc_rewrite_check_order(const struct fc_group_rewrite *rewrite)
-{
-    const struct fc_author *author = rewrite->request->author;
-    const struct fc_hash rates = fc_key_hash(fc_span_str(FC_RATES_KEY));
-    enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < author->content_count && err == FC_OK; i++) {
-        const struct fc_content *content = &author->contents[i];
-        const bool is_rates = fc_hash_eq(&content->key_hash, &rates);
-        /* A JWT begins with "eyJ", also in its envelope. */
-        if (is_rates || fc_span_contains(content->bytes, "encodedList") ||
-            fc_span_contains(content->bytes, "eyJ"))
-            err = check_replacement(rewrite, content, is_rates);
-    }
-    return err;
 }
 
 /* -- labels ------------------------------------------------------------------------------------ */

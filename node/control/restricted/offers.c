@@ -121,9 +121,11 @@ static enum fc_err put_public(struct fc_group_rewrite *rewrite,
             owner->has_index ? "import" : "new --replace --discard-groups");
     }
     if (!target->is_restricted) {
-        const bool may_reveal = !is_explicitly_public && target->content;
-        const enum fc_err err =
-            may_reveal ? fc_rewrite_check_labels(rewrite, target->content->bytes) : FC_OK;
+        enum fc_err err = FC_OK;
+        if (target->content && target->is_public)
+            err = fc_rewrite_check_order(rewrite, target);
+        if (err == FC_OK && target->content && !is_explicitly_public)
+            err = fc_rewrite_check_labels(rewrite, target->content->bytes);
         return err == FC_OK ? fc_rewrite_add_op(rewrite, &op, target->content) : err;
     }
     if (!is_explicitly_public)

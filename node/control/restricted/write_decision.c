@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "node/control/restricted/document_checks.h"
 #include "node/control/restricted/rewrite.h"
 #include "node/state/home/foreign_heads.h"
 
@@ -196,8 +195,6 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
     enum fc_err err = fc_group_owner_open(context, participant, &rewrite.owner);
     if (err == FC_OK)
         err = check_request(&rewrite);
-    if (err == FC_OK)
-        err = fc_rewrite_check_order(&rewrite);
     if (err == FC_OK && !rewrite.owner.has_index)
         err = detect_lost_index(&rewrite);
     out->uses_groups = rewrite.owner.has_index || rewrite.owner.index_err != FC_OK ||
