@@ -41,11 +41,12 @@ class Upgrade(OneSource):
         self.assertIn(self.portal.title("rec000"), self.command("export"))
 
     def test_digests_hide_no_change_of_the_feed(self):
-        """An entry that was deleted by hand comes back."""
+        """An entry that was deleted by hand is noticed, and stays deleted."""
         self.begin(DataJson)
         with as_release():
             self.command("delete", "https://data.example/rec000")
-        self.converts_once("1 new")
+        self.assertTrue(self.converts())
+        self.assertIn("1 deleted by hand", self.output)
 
     def test_an_absence_is_remembered(self):
         """Deleting takes two harvests that lack the record, and the release made the first."""
