@@ -21,8 +21,9 @@ static void holds(const struct fc_package_part *parts, size_t count, const char 
     assert_int_equal(fc_package_write(parts, count, &zip), FC_OK);
     assert_int_equal(fc_workbook_read(fc_buf_span(&zip), &(struct fc_workbook_options){0}, &book),
                      FC_OK);
-    for (const struct fc_cell *cell = book.cells; cell != book.cells + book.cell_count; cell++) {
-        fc_buf_format(&text, "%s%s", cell == book.cells ? "" : "|",
+    for (size_t i = 0; i < book.cell_count; i++) {
+        const struct fc_cell *cell = &book.cells[i];
+        fc_buf_format(&text, "%s%s", i == 0 ? "" : "|",
                       cell->kind == FC_CELL_UNCLEAR ? "?" : fc_workbook_text(&book, cell->text));
         if (cell->has_unit)
             fc_buf_format(&text, " {%s %s}", fc_cell_number(&book, cell),
