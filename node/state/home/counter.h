@@ -24,7 +24,11 @@ struct fc_counter_state {
 
 /* A zero counter for a new key. FC_E_KNOWN when one is there. */
 FC_MUST_USE enum fc_err fc_counter_create(const char *key_path, const struct fc_key *key);
-/* The same in place of a missing or damaged counter. The store must hold a head that the key has
+/* The same, together with the key's file, which appears last: no interruption leaves a key that
+ * cannot sign. FC_E_KNOWN also when the key is there. FC_E_LOCKED. */
+FC_MUST_USE enum fc_err fc_counter_create_with_key(const char *key_path, const struct fc_key *key,
+                                                   struct fc_span key_text);
+/* A zero counter in place of a missing or damaged counter. The store must hold a head that the key has
  * signed, or the key would sign its first version again. */
 FC_MUST_USE enum fc_err fc_counter_replace(const char *key_path, const struct fc_key *key);
 /* Makes sure that the state is on the disk, so its signed record may leave. FC_E_COUNTER: none, or

@@ -96,16 +96,10 @@ enum fc_err fc_keyfile_create(const char *path, enum fc_key_kind kind, const uin
     struct fc_buf text = {0};
     derive(&key, seed, &key.public_key);
     enum fc_err err = write_text(kind, &key.public_key, seed, passphrase, &text);
-    if (err == FC_OK) {
-        err = fc_file_write(path, fc_buf_span(&text), 0600, true);
-    }
-    /* The key first: a counter that outlives a lost key does no harm, and a second attempt that
-     * finds the key also finds that it was never given out. */
     if (err == FC_OK && kind == FC_KEY_FEED) {
-        err = fc_counter_create(path, &key.public_key);
-        if (err != FC_OK) {
-            unlink(path);
-        }
+        err = fc_counter_create_with_key(path, &key.public_key, fc_buf_span(&text));
+    } else if (err == FC_OK) {
+        err = fc_file_write(path, fc_buf_span(&text), 0600, true);
     }
     if (err == FC_OK) {
         *public_key = key.public_key;

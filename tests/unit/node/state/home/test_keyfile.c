@@ -5,9 +5,12 @@
 
 #include <cmocka.h>
 
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ptrace.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "node/state/home/counter.h"
@@ -194,6 +197,49 @@ static void a_feed_key_has_a_counter_from_the_start(void **state)
     tempdir_destroy(dir);
 }
 
+static void a_killed_creation_leaves_no_key_without_its_counter(void **state)
+{
+    (void)state;
+    const uint8_t other_seed[32] = {8};
+    unsigned interrupted = 0;
+    for (unsigned calls = 1;; calls++) {
+        char *dir = tempdir_create(), *path = tempdir_path(dir, "feed");
+        struct fc_key pub;
+        const pid_t child = fork();
+        if (child == 0) {
+            if (ptrace(PTRACE_TRACEME, 0, NULL, NULL) != 0 || raise(SIGSTOP) != 0)
+                _exit(1);
+            _exit(fc_keyfile_create(path, FC_KEY_FEED, seed, none(), &pub) != FC_OK);
+        }
+        int status;
+        assert_int_equal(waitpid(child, &status, 0), child);
+        for (unsigned i = 0; i < calls && WIFSTOPPED(status); i++) {
+            assert_int_equal(ptrace(PTRACE_SYSCALL, child, NULL, NULL), 0);
+            assert_int_equal(waitpid(child, &status, 0), child);
+        }
+        const bool is_killed = WIFSTOPPED(status);
+        if (is_killed) {
+            assert_int_equal(kill(child, SIGKILL), 0);
+            assert_int_equal(waitpid(child, &status, 0), child);
+        }
+
+        struct fc_keyfile key;
+        struct fc_counter *counter;
+        if (access(path, F_OK) != 0) {
+            interrupted++;
+            assert_int_equal(fc_keyfile_create(path, FC_KEY_FEED, other_seed, none(), &pub), FC_OK);
+        }
+        assert_int_equal(fc_keyfile_read(path, &key), FC_OK);
+        assert_int_equal(fc_counter_open(path, &key.public_key, &counter), FC_OK);
+        fc_counter_close(counter);
+        free(path);
+        tempdir_destroy(dir);
+        if (!is_killed)
+            break;
+    }
+    assert_true(interrupted > 10);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -203,6 +249,7 @@ int main(void)
         cmocka_unit_test(open_permissions_are_refused),
         cmocka_unit_test(damaged_text_is_refused),
         cmocka_unit_test(a_feed_key_has_a_counter_from_the_start),
+        cmocka_unit_test(a_killed_creation_leaves_no_key_without_its_counter),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
