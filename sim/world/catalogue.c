@@ -34,7 +34,7 @@ enum fc_err fc_world_add_entries(struct fc_world *world, struct fc_replica *repl
     const uint32_t ops_per_delta =
         entry_bytes * DELTA_OPS > DELTA_BYTES ? (uint32_t)(DELTA_BYTES / entry_bytes) : DELTA_OPS;
     struct fc_world_op *ops = calloc(ops_per_delta, sizeof *ops);
-    char(*keys)[FC_WORLD_KEY_SIZE] = calloc(ops_per_delta, sizeof *keys);
+    char (*keys)[FC_WORLD_KEY_SIZE] = calloc(ops_per_delta, sizeof *keys);
     uint8_t *contents = malloc(ops_per_delta * entry_bytes);
     enum fc_err err = ops && keys && contents ? FC_OK : FC_E_NOMEM;
 

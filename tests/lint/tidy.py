@@ -21,7 +21,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
-CLANG_TIDY = "clang-tidy-19"
+CLANG_TIDY = "clang-tidy-22"
 SETTINGS = (".clang-tidy", "tests/.clang-tidy")
 INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|(\w+))', re.MULTILINE)
 NOISE = re.compile(r"\d+ warnings? (generated|treated)|Suppressed |\[\d+/\d+\] Processing ")

@@ -52,7 +52,7 @@ def build_targets(processes: Processes, build: Build, *arguments: str) -> Cost:
 
 def configure(processes: Processes, build: Build, benchmarks: bool) -> Tests:
     """Configures a build folder, and returns its tests."""
-    install([*(["sanitizer"] if build.compiler == "clang" else []),
+    install([*(["sanitizer"] if build.compiler == "clang-22" else []),
              *(["bench"] if benchmarks else [])])
     settings = {
         "CMAKE_C_COMPILER": build.compiler,

@@ -19,7 +19,7 @@ class Build(NamedTuple):
 
 
 PLAIN = Build("build-gcc", "gcc")
-ADDRESSES = Build("build-asan", "clang", "FEDCAT_SANITIZE", " [sanitizers]")
+ADDRESSES = Build("build-asan", "clang-22", "FEDCAT_SANITIZE", " [sanitizers]")
 THREADS = Build("build-tsan", "gcc", "FEDCAT_TSAN", " [ThreadSanitizer]")
 
 

@@ -51,7 +51,7 @@ bool fc_small_change_is(struct fc_span before, struct fc_span after)
         if (lead.len == 0)
             break;
         if (!take_amount(&before, &old) || !take_amount(&after, &new) || new > old * SMALL_FACTOR ||
-            old > new *SMALL_FACTOR)
+            old > new * SMALL_FACTOR)
             return false;
     }
     /* If only some plans state their tax, one that does not may have become the cheapest. */

@@ -76,7 +76,10 @@ static void put_reason(FILE *out, struct fc_span reason)
 static void put_terms(FILE *out, const struct fc_certificate *new, const struct fc_certificate *old,
                       const struct fc_charter *charter)
 {
-#define QUOTA(member, unit) {new->member, old ? old->member : charter->member, unit}
+#define QUOTA(member, unit)                                                                        \
+    {                                                                                              \
+        new->member, old ? old->member : charter->member, unit                                     \
+    }
     const struct {
         uint64_t now, before;
         const char *unit;

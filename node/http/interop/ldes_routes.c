@@ -23,8 +23,8 @@ enum { PAGE_CONTENT_BYTES = 512 * 1024 }; /* beyond this, a part continues on an
 enum format { TRIG, JSON_LD };
 static const char *const extensions[] = {[TRIG] = "trig", [JSON_LD] = "jsonld"};
 
-static const char *const media_types[] = {
-    [TRIG] = "application/trig", [JSON_LD] = "application/ld+json"};
+static const char *const media_types[] = {[TRIG] = "application/trig",
+                                          [JSON_LD] = "application/ld+json"};
 
 /* The response being built. It lives as long as the request. */
 struct page {

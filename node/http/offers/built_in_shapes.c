@@ -25,17 +25,17 @@ static const char prefixes[] = "@prefix sh: <http://www.w3.org/ns/shacl#> .\n"
                                "@prefix own: <" FC_SERVICE_OWN "> .\n";
 
 /* Constraints in Turtle. TEXT allows one text per language, and WORDS any number. */
-#define REQUIRED    "sh:minCount 1; "
-#define ONE         "sh:maxCount 1; "
-#define TEXT        "sh:datatype rdf:langString; sh:uniqueLang true; "
-#define WORDS       "sh:datatype rdf:langString; "
-#define IRI         "sh:nodeKind sh:IRI; "
-#define STRING      "sh:datatype xsd:string; "
-#define DATE        "sh:datatype xsd:date; "
-#define DECIMAL     "sh:datatype xsd:decimal; "
-#define DURATION    "sh:datatype xsd:duration; "
-#define BOOLEAN     "sh:datatype xsd:boolean; "
-#define CURRENCY    "sh:in ('EUR' 'BGN' 'CHF' 'CZK' 'DKK' 'GBP' 'HUF' 'NOK' 'PLN' 'RON' 'SEK' 'USD'); "
+#define REQUIRED "sh:minCount 1; "
+#define ONE      "sh:maxCount 1; "
+#define TEXT     "sh:datatype rdf:langString; sh:uniqueLang true; "
+#define WORDS    "sh:datatype rdf:langString; "
+#define IRI      "sh:nodeKind sh:IRI; "
+#define STRING   "sh:datatype xsd:string; "
+#define DATE     "sh:datatype xsd:date; "
+#define DECIMAL  "sh:datatype xsd:decimal; "
+#define DURATION "sh:datatype xsd:duration; "
+#define BOOLEAN  "sh:datatype xsd:boolean; "
+#define CURRENCY "sh:in ('EUR' 'BGN' 'CHF' 'CZK' 'DKK' 'GBP' 'HUF' 'NOK' 'PLN' 'RON' 'SEK' 'USD'); "
 #define CLASS(name) "sh:class " name "; "
 
 /* The fields, in the order in which a form shows them. `target` is the class, or a list of classes,

@@ -61,7 +61,7 @@ static const char *const booleans[] = {"false", "true", NULL};
 
 /* These macros initialise a field's kind and its place in struct fc_config. The length of a list
  * `x` is in the member `x_count`. */
-#define FLAG(member)            STORED_AS(WORD, member), .words = booleans, .words_text = "true or false"
+#define FLAG(member) STORED_AS(WORD, member), .words = booleans, .words_text = "true or false"
 #define STORED_AS(type, member) .kind = (type), .offset = offsetof(struct fc_config, member)
 #define LIST_IN(member)                                                                            \
     STORED_AS(LIST, member), .count_offset = offsetof(struct fc_config, member##_count)

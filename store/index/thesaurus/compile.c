@@ -45,8 +45,7 @@ enum { OFFICIAL_LANGUAGES = sizeof official_languages / sizeof official_language
 enum { PAIR_BYTES = (FC_STEM_LANGUAGES << FC_PAIR_BITS) / 8 };
 
 /* A concept is one meaning, such as "hospital", with its words in all languages. */
-struct concept
-{
+struct concept {
     uint32_t name;         /* an offset in the table's `texts` */
     uint32_t first, count; /* its range in `words` */
     uint32_t file, line;   /* where it is defined */

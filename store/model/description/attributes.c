@@ -20,7 +20,7 @@ static const struct {
 } units[] = {[FC_UNIT_NONE] = {"", 1000, 4e6},
              [FC_UNIT_GIGABYTES] = {"GB", 1000, 4e6},
              [FC_UNIT_PERCENT] = {"%", 10000, 100},
-             [FC_UNIT_WEEKLY_HOURS] = {"h", 1000, HOURS_PER_DAY *DAYS_PER_WEEK}};
+             [FC_UNIT_WEEKLY_HOURS] = {"h", 1000, HOURS_PER_DAY * DAYS_PER_WEEK}};
 
 enum fc_attribute fc_attribute_named(struct fc_span name)
 {

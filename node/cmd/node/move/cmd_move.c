@@ -85,7 +85,7 @@ static enum fc_exit apply(struct fc_move *move, struct input *input)
     if (status == FC_EXIT_OK)
         status = fc_origin_identify(cli, &move->origin, &owners);
     if (status == FC_EXIT_OK)
-        status = fc_move_apply(move, &join, &ask, &input->operator, & owners);
+        status = fc_move_apply(move, &join, &ask, &input->operator, &owners);
     if (status == FC_EXIT_OK && move->mover_count == 0) {
         fc_cli_warn(cli, "give the recovery keys of those who move with --recovery");
         status = FC_EXIT_USAGE;

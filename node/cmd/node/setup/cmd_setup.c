@@ -96,7 +96,8 @@ static enum fc_exit ask_all(struct fc_ask *ask, struct input *input)
     fc_operator_ask(ask, &input->operator, true);
     ask_governors(ask, input);
     if (!input->operator.sealed && !fc_home_exists(&cli->home))
-        input->operator.sealed = ask->terminal &&
+        input->operator.sealed =
+            ask->terminal &&
             fc_ask_yes(ask,
                        input->key ? "Protect the recovery key with a passphrase"
                                   : "Protect the governor and recovery keys with a passphrase",
@@ -177,7 +178,7 @@ static enum fc_exit create_draft(struct fc_cli *cli, struct input *input, const 
         status = build_charter_body(cli, input, key, &charter);
     if (status == FC_EXIT_OK) {
         struct fc_hash federation = fc_record_hash(FC_RECORD_CHARTER, fc_buf_span(&charter));
-        status = fc_operator_apply(cli, &input->operator, & federation, &application, &participant);
+        status = fc_operator_apply(cli, &input->operator, &federation, &application, &participant);
     }
     if (status == FC_EXIT_OK)
         status = fc_founding_draft_write(cli, draft_path, fc_buf_span(&charter),

@@ -270,7 +270,7 @@ enum fc_err fc_service_groups(struct fc_call *call)
     struct fc_group_owner owner;
     struct fc_hash participant = fc_message_get_hash(&call->in);
     enum fc_err err = open_owner(call, &participant, &owner);
-    char(*names)[FC_RESTRICTED_NAME_BYTES_MAX + 1] =
+    char (*names)[FC_RESTRICTED_NAME_BYTES_MAX + 1] =
         calloc(owner.index.member_count + 1, sizeof *names);
     uint32_t count = 0;
     if (err == FC_OK && !names)

@@ -150,8 +150,8 @@ static bool has_details(const struct certificate *certificate)
 static bool add_dates(const struct fc_sheet_item *item, const struct certificate *certificate,
                       struct fc_sheet_node *node)
 {
-    static const char *const predicates[DETAIL_COUNT] = {
-        [FROM] = FC_SERVICE_SCHEMA "validFrom", [UNTIL] = FC_SERVICE_SCHEMA "expires"};
+    static const char *const predicates[DETAIL_COUNT] = {[FROM] = FC_SERVICE_SCHEMA "validFrom",
+                                                         [UNTIL] = FC_SERVICE_SCHEMA "expires"};
     const char *dates[DETAIL_COUNT] = {0};
     for (size_t i = FROM; i <= UNTIL; i++) {
         if (!certificate->values[i])

@@ -47,7 +47,7 @@ enum fc_err fc_sheet_export_create(enum fc_sheet_format format, struct fc_sheet_
     if (!export)
         return FC_E_NOMEM;
     for (; export->slot_count < FC_COLS; export->slot_count++)
-        export->slots[export->slot_count].field = (enum fc_sheet_field_id) export->slot_count;
+        export->slots[export->slot_count].field = (enum fc_sheet_field_id)export->slot_count;
     for (; export->slot_count < FIXED_SLOTS; export->slot_count++)
         export->slots[export->slot_count].field = FC_COL_MIN_TERM;
     export->format = format;
@@ -245,7 +245,7 @@ static enum fc_err write_headings(const struct fc_sheet_export *export, const ui
                                   size_t count, int language, struct fc_table_writer *writer)
 {
     const char *cells[FC_SHEET_SLOTS_MAX];
-    char(*headings)[FC_HEADING_BYTES] = calloc(FC_SHEET_SLOTS_MAX, sizeof *headings);
+    char (*headings)[FC_HEADING_BYTES] = calloc(FC_SHEET_SLOTS_MAX, sizeof *headings);
     if (!headings)
         return FC_E_NOMEM;
     for (size_t i = 0; i < count; i++) {

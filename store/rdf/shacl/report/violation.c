@@ -68,8 +68,8 @@ static bool is_one_of(enum fc_shacl_component component, uint32_t set)
 
 /* Sets of components. PROPERTY_PAIRS compare a property with another one. Those in TERM_PARAMETER
  * have a parameter that names the one allowed class, datatype, kind or value. */
-#define BIT(name)      (UINT32_C(1) << FC_SHACL_##name)
-#define BOUNDS         (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
+#define BIT(name) (UINT32_C(1) << FC_SHACL_##name)
+#define BOUNDS (BIT(MIN_EXCLUSIVE) | BIT(MIN_INCLUSIVE) | BIT(MAX_EXCLUSIVE) | BIT(MAX_INCLUSIVE))
 #define PROPERTY_PAIRS (BIT(EQUALS) | BIT(DISJOINT) | BIT(LESS_THAN) | BIT(LESS_THAN_OR_EQUALS))
 #define QUALIFIED      (BIT(QUALIFIED_MIN_COUNT) | BIT(QUALIFIED_MAX_COUNT))
 #define COUNTS         (BIT(MIN_COUNT) | BIT(MAX_COUNT) | QUALIFIED)

@@ -280,8 +280,8 @@ typedef enum fc_err term_matcher(struct fc_search_run *run, const struct fc_quer
                                  struct fc_docs *docs);
 
 #define FILTER(id, name, alias, description, syntax, matcher) [FC_QUERY_##id] = (matcher),
-#define ATTRIBUTE(id, ...)                                    [FC_QUERY_##id] = fc_run_machine_filter,
-#define FACET(id, ...)                                        [FC_QUERY_##id] = add_facet_matches,
+#define ATTRIBUTE(id, ...) [FC_QUERY_##id] = fc_run_machine_filter,
+#define FACET(id, ...)     [FC_QUERY_##id] = add_facet_matches,
 
 /* clang-format off */
 static term_matcher *const matchers[FC_QUERY_FIELDS] = {

@@ -107,8 +107,8 @@ static int finish(void **state)
 static void publish(uint32_t owner, uint32_t first, uint32_t count, size_t random_bytes)
 {
     struct fc_world_op *ops = calloc(count, sizeof *ops);
-    char(*keys)[FC_WORLD_KEY_SIZE] = calloc(count, sizeof *keys);
-    char(*documents)[DOCUMENT_BYTES] = calloc(count, sizeof *documents);
+    char (*keys)[FC_WORLD_KEY_SIZE] = calloc(count, sizeof *keys);
+    char (*documents)[DOCUMENT_BYTES] = calloc(count, sizeof *documents);
     uint8_t common[DOCUMENT_BYTES];
     assert_true(ops && keys && documents);
     fc_world_random_content(&scene.rng, common, sizeof common);

@@ -42,12 +42,12 @@ static const char *dataset_of(const char *content)
 
 #define BEFORE(context)                                                                            \
     "{\"@context\":" context ",\"@id\":\"urn:d\",\"@type\":\"dcat:Dataset\",\"odrl:hasPolicy\":"
-#define AFTER                    ",\"dcat:distribution\":{\"dcat:accessURL\":\"https://x.example/\"}}"
+#define AFTER ",\"dcat:distribution\":{\"dcat:accessURL\":\"https://x.example/\"}}"
 #define DATASET(context, policy) BEFORE(context) policy AFTER
 #define W3C                      "\"http://www.w3.org/ns/odrl.jsonld\""
 #define PREFIXES                 "{\"odrl\":\"" ODRL "\",\"ex\":\"https://ex.example/#\"}"
 #define RULE(more)               "{\"permission\":[{\"action\":\"use\"" more "}]}"
-#define LIMIT(l, o, r)           RULE(",\"constraint\":{\"leftOperand\":" l ",\"operator\":" o r "}")
+#define LIMIT(l, o, r) RULE(",\"constraint\":{\"leftOperand\":" l ",\"operator\":" o r "}")
 
 /* Texts as one, the last of them NULL; until the next call. */
 static const char *joined(const char *const *parts)

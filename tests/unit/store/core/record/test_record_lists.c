@@ -27,7 +27,7 @@ static void add(char *out, size_t size, const char *format, ...)
 static void the_protocol_lists_them(void **state)
 {
 #define SIGNERS(ID, number, name, personal, signatures, bytes, signers) [number] = signers,
-#define HASHED(ID, number, name, personal, ...)                         "| `" personal "` | body of a " #name " |\n"
+#define HASHED(ID, number, name, personal, ...) "| `" personal "` | body of a " #name " |\n"
     static const char *const signers[] = {FC_RECORD_TABLE(SIGNERS)};
     char rows[4096] = "";
     (void)state;

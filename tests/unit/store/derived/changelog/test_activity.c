@@ -49,7 +49,7 @@ static enum fc_err note(void *ctx, const struct fc_activity *activity)
     assert_true(log->count < LINES_MAX);
     told->time_us = activity->time_us;
     snprintf(told->text, sizeof told->text, "%c%.*s", " +~-"[activity->kind],
-             (int)activity -> key.len, (const char *)activity->key.data);
+             (int)activity->key.len, (const char *)activity->key.data);
     return FC_OK;
 }
 
@@ -171,7 +171,7 @@ static void put_many(struct fc_test_node *node, const struct fc_test_party *part
                      const char *content)
 {
     struct fc_test_batch batch = {0};
-    char(*keys)[16] = calloc(count, sizeof *keys);
+    char (*keys)[16] = calloc(count, sizeof *keys);
     assert_non_null(keys);
     for (unsigned i = 0; i < count; i++) {
         snprintf(keys[i], sizeof keys[i], "urn:%u", i);
