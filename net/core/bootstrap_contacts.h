@@ -8,8 +8,8 @@
 /* Selects up to `max` nodes that have an endpoint, other than `self`. Recently reached nodes come
  * first, and every participant gets one node before any gets a second. If `core` is NULL, no node
  * counts as reached. The spans in `out` point into the ledger. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_contacts(struct fc_core *core, const struct fc_ledger *ledger,
-                                    const struct fc_key *self, struct fc_node *out, uint32_t max,
-                                    uint32_t *count);
+enum fc_err fc_contacts(struct fc_core *core, const struct fc_ledger *ledger,
+                        const struct fc_key *self, struct fc_node *out, uint32_t max,
+                        uint32_t *count);
 
 #endif

@@ -33,8 +33,8 @@ struct fc_branch_result {
 
 /* Starts a check with one peer, in place of any other. Call it between steps. Returns
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_core_check_branch(struct fc_core *core, const struct fc_key *peer,
-                                             const struct fc_hash *participant);
+enum fc_err fc_core_check_branch(struct fc_core *core, const struct fc_key *peer,
+                                 const struct fc_hash *participant);
 
 /* The state of the last check, until the next step; NULL if that was about something else. */
 const struct fc_branch_result *fc_core_branch_result(const struct fc_core *core,

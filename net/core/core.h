@@ -16,14 +16,14 @@
 #include "net/session/disk_space.h"
 
 struct fc_core;
-FC_MUST_USE enum fc_err fc_core_create(const struct fc_core_config *config, struct fc_core **core);
+enum fc_err fc_core_create(const struct fc_core_config *config, struct fc_core **core);
 void fc_core_destroy(struct fc_core *core); /* NULL is fine */
 
 /* The replica's write transaction must be open. FC_OK; or a store error, after which the driver
  * aborts the transaction and steps FC_EVENT_RESET. Nothing a peer sends is an error here: a bad
  * peer loses its link. */
-FC_MUST_USE enum fc_err fc_core_step(struct fc_core *core, const struct fc_event *event,
-                                     struct fc_effects *effects);
+enum fc_err fc_core_step(struct fc_core *core, const struct fc_event *event,
+                         struct fc_effects *effects);
 /* When to step a tick, at the latest; UINT64_MAX: no timer runs. */
 uint64_t fc_core_deadline_us(const struct fc_core *core);
 
@@ -38,8 +38,8 @@ void fc_core_set_operator(struct fc_core *core, const struct fc_hash *participan
  * entries are copied. Several with one key are one peer with several endpoints, and this node's own
  * key is left out. Peers that stay on the list keep their state. FC_E_NOMEM, or FC_E_ARG if the
  * view does not support it: the list is unchanged. */
-FC_MUST_USE enum fc_err fc_core_set_bootstrap(struct fc_core *core,
-                                              const struct fc_bootstrap *entries, uint32_t count);
+enum fc_err fc_core_set_bootstrap(struct fc_core *core,
+                                  const struct fc_bootstrap *entries, uint32_t count);
 /* One per key, in the order of the list. */
 size_t fc_core_bootstrap_count(const struct fc_core *core);
 void fc_core_bootstrap_at(const struct fc_core *core, size_t index, struct fc_bootstrap_info *out);
@@ -67,8 +67,8 @@ const char *fc_named_hub_text(enum fc_named_hub_state state);
 /* Replaces the hubs that the registry view stays linked to, between steps. A name is a node key or
  * a member's id, each whole or at least its first 8 hexadecimal digits, or a member's legal name.
  * The names are copied. FC_E_NOMEM, FC_E_BOUND (more than FC_VIEW_NAMED_MAX): nothing changes. */
-FC_MUST_USE enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names,
-                                         uint32_t count);
+enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names,
+                             uint32_t count);
 /* One per named node, and one per name that cannot be used, as of the last step. */
 size_t fc_core_hub_count(const struct fc_core *core);
 void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out);
@@ -139,7 +139,7 @@ struct fc_core_transfer {
     uint64_t entries_received, entries_expected; /* including those of incomplete feeds */
 };
 /* Reads every pending head, so it is too slow for each turn of a loop. FC_E_NOMEM, store errors. */
-FC_MUST_USE enum fc_err fc_core_get_transfer(const struct fc_core *core,
-                                             struct fc_core_transfer *out);
+enum fc_err fc_core_get_transfer(const struct fc_core *core,
+                                 struct fc_core_transfer *out);
 
 #endif

@@ -9,7 +9,6 @@
  * fork the feed. Returns FC_OK if there is none, FC_E_AGAIN while it is being fetched, FC_E_FUTURE
  * if it waits for its date, and FC_E_CONTESTED if the feed has forked already
  * (net/exchange/forks.h). */
-FC_MUST_USE enum fc_err fc_offered_heads_check(const struct fc_core *core,
-                                               const struct fc_hash *participant);
+enum fc_err fc_offered_heads_check(const struct fc_core *core, const struct fc_hash *participant);
 
 #endif

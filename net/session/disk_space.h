@@ -45,8 +45,7 @@ void fc_space_set(struct fc_core *core, const struct fc_disk_space *disk);
 const struct fc_space_state *fc_space_state(const struct fc_core *core);
 
 /* Adds or updates a waiting feed, such as one from before a restart. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_space_put_waiting(struct fc_core *core,
-                                             const struct fc_waiting_feed *feed);
+enum fc_err fc_space_put_waiting(struct fc_core *core, const struct fc_waiting_feed *feed);
 
 /* -- for the core ------------------------------------------------------------------------------ */
 

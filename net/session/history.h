@@ -19,8 +19,8 @@ struct fc_history { /* all zero is empty */
 };
 void fc_history_finish(struct fc_history *history);
 /* The latest ends now, and this begins. The same digests again prolong it. */
-FC_MUST_USE enum fc_err fc_history_add(struct fc_history *history, const struct fc_moment *moment,
-                                       const struct fc_hash *heads, const struct fc_hash *records);
+enum fc_err fc_history_add(struct fc_history *history, const struct fc_moment *moment,
+                           const struct fc_hash *heads, const struct fc_hash *records);
 /* The state noted last is no more. */
 void fc_history_end(struct fc_history *history, uint64_t now_ms);
 /* The latest with these digests; `records` NULL: whatever they were. NULL: none. */

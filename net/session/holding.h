@@ -27,10 +27,10 @@ struct fc_held_item {
     const struct fc_held_head *feed; /* of a head, else NULL */
     const struct fc_held *record; /* of any other, else NULL */
 };
-FC_MUST_USE enum fc_err fc_holding_each(struct fc_replica *replica, const struct fc_sip_key *key,
-                                        enum fc_err (*each)(void *ctx,
-                                                            const struct fc_held_item *held),
-                                        void *ctx);
+enum fc_err fc_holding_each(struct fc_replica *replica, const struct fc_sip_key *key,
+                            enum fc_err (*each)(void *ctx,
+                                                const struct fc_held_item *held),
+                            void *ctx);
 
 struct fc_holding {
     struct fc_riblt_item *items; /* the heads' first */
@@ -42,8 +42,8 @@ struct fc_holding {
     uint32_t removed_count;
 };
 /* FC_E_NOMEM. Finish it either way. */
-FC_MUST_USE enum fc_err fc_holding_make(struct fc_replica *replica, const struct fc_sip_key *key,
-                                        struct fc_holding *out);
+enum fc_err fc_holding_make(struct fc_replica *replica, const struct fc_sip_key *key,
+                            struct fc_holding *out);
 void fc_holding_finish(struct fc_holding *holding);
 /* Sorts items and keeps those that are not held here, nor something better of the same feed: a
  * newer head, or what store/core/ledger/frozen.h prefers; nor heads of feeds that were removed.

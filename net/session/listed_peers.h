@@ -14,8 +14,8 @@ struct fc_listed {
 
 /* Replaces the list with a copy of `entries`. Entries with one key become one peer, and peers that
  * stay keep their state. After FC_E_NOMEM the list is unchanged. */
-FC_MUST_USE enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *entries,
-                                          uint32_t count);
+enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *entries,
+                              uint32_t count);
 void fc_listed_finish(struct fc_core *core);
 struct fc_listed *fc_listed_find(const struct fc_core *core, const struct fc_key *key);
 void fc_listed_review(struct fc_core *core); /* updates `removed` from the ledger */

@@ -40,10 +40,10 @@ struct fc_spread_message {
 };
 
 /* FC_E_FORMAT, FC_E_BOUND: all is checked, items too; lists point into the bytes. */
-FC_MUST_USE enum fc_err fc_spread_decode(struct fc_span bytes, struct fc_spread_message *out);
+enum fc_err fc_spread_decode(struct fc_span bytes, struct fc_spread_message *out);
 void fc_spread_encode(const struct fc_spread_message *message, struct fc_buf *out);
 /* An announcement: a list of news. */
-FC_MUST_USE enum fc_err fc_spread_decode_news(struct fc_span bytes, struct fc_spread_list *out);
+enum fc_err fc_spread_decode_news(struct fc_span bytes, struct fc_spread_list *out);
 void fc_spread_encode_news(const struct fc_spread_list *list, struct fc_buf *out);
 
 /* One writer and one reader each. Readers step `at`, count times. */

@@ -29,8 +29,7 @@ struct fc_names;
 
 /* Creates a resolver. `wake_fd` is a borrowed eventfd that is written when a lookup ends. Can fail
  * with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd,
-                                        struct fc_names **names);
+enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd, struct fc_names **names);
 
 /* Does not block: lookups in progress end on their own. NULL is fine. */
 void fc_names_destroy(struct fc_names *names);
@@ -39,8 +38,8 @@ void fc_names_destroy(struct fc_names *names);
  * any earlier result in `addresses`, and FC_E_MISSING if the name has no address or too many
  * lookups are in progress. Numeric addresses are returned directly. `now_ms` is from any monotonic
  * clock. */
-FC_MUST_USE enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_ms,
-                                     struct fc_addresses *addresses);
+enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_ms,
+                         struct fc_addresses *addresses);
 
 /* Call periodically while lookups may be in progress. */
 void fc_names_tick(struct fc_names *names, uint64_t now_ms);

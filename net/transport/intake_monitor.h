@@ -35,8 +35,7 @@ struct fc_intake_bounds {
 struct fc_intake;
 
 /* Starts the thread. Can fail with FC_E_NOMEM or FC_E_IO. */
-FC_MUST_USE enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds,
-                                         struct fc_intake **intake);
+enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds, struct fc_intake **intake);
 void fc_intake_destroy(struct fc_intake *intake); /* NULL is fine */
 
 /* Hands over the ZeroMQ socket monitor of the listening (ROUTER) socket, which reports accepted and

@@ -24,7 +24,7 @@ void fc_frame_init(struct fc_frame *frame);
 void fc_frame_close(struct fc_frame *frame);
 struct fc_span fc_frame_bytes(const struct fc_frame *frame);
 /* Takes the packet, which is freed in time, by any thread; at once when it fails. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_frame_pack(struct fc_frame *frame, struct fc_packet *packet);
+enum fc_err fc_frame_pack(struct fc_frame *frame, struct fc_packet *packet);
 /* Of a message that came: the descriptor of its connection, and who the ZAP handler said it was. */
 int fc_frame_fd(const struct fc_frame *frame);
 const char *fc_frame_user(const struct fc_frame *frame); /* NULL: nobody */
@@ -35,9 +35,9 @@ enum fc_received { FC_RECEIVED_NOTHING, FC_RECEIVED_ONE, FC_RECEIVED_SEVERAL };
 /* The rest of a message. Of several frames the last is kept, for none of them counts. */
 enum fc_received fc_frame_receive_rest(struct fc_frame *frame, void *socket);
 /* FC_OK: it went; FC_E_AGAIN, FC_E_CLOSED: it did not. */
-FC_MUST_USE enum fc_err fc_frame_send(struct fc_frame *frame, void *socket);
+enum fc_err fc_frame_send(struct fc_frame *frame, void *socket);
 /* The same of the frame in front of it: to whom. */
-FC_MUST_USE enum fc_err fc_transport_socket_send_route(void *socket, struct fc_span route);
+enum fc_err fc_transport_socket_send_route(void *socket, struct fc_span route);
 
 /* -- sockets ----------------------------------------------------------------------------------- */
 
@@ -56,8 +56,8 @@ bool fc_transport_socket_set_dealer(void *socket, const struct fc_transport_sock
                                     const struct fc_key *own, const struct fc_key *peer, bool ipv6);
 bool fc_transport_socket_bind_zap(void *socket);
 /* `bound` is what it became. FC_E_IO. */
-FC_MUST_USE enum fc_err fc_transport_socket_bind(void *socket, const char *endpoint, bool ipv6,
-                                                 char *bound, size_t bound_bytes);
+enum fc_err fc_transport_socket_bind(void *socket, const char *endpoint, bool ipv6,
+                                     char *bound, size_t bound_bytes);
 bool fc_transport_socket_connect(void *socket, const char *endpoint);
 
 int fc_transport_socket_fd(void *socket);        /* to poll for reading, edge-triggered; -1 */

@@ -27,9 +27,9 @@ struct fc_transport_config {
 struct fc_transport;
 /* FC_E_IO when an endpoint cannot be bound, FC_E_ARG when it is no endpoint; `fault`, if there is
  * room, then says which and why. FC_E_NOMEM. A name may take twice the time for a handshake. */
-FC_MUST_USE enum fc_err fc_transport_create(const struct fc_transport_config *config,
-                                            struct fc_transport **transport,
-                                            struct fc_error *fault);
+enum fc_err fc_transport_create(const struct fc_transport_config *config,
+                                struct fc_transport **transport,
+                                struct fc_error *fault);
 void fc_transport_destroy(struct fc_transport *transport); /* NULL is fine; does not linger */
 
 /* An address really bound (a wildcard port filled in); NULL past the last. */
@@ -38,12 +38,12 @@ const char *fc_transport_endpoint(const struct fc_transport *transport, uint32_t
 /* Begins a dial; LINK_UP or DIAL_FAILED follows. A name's addresses are tried in turn. FC_E_ARG bad
  * endpoint, FC_E_BOUND links_max, FC_E_IO when no socket or address is to be had. A link that was
  * lost is not dialled again by itself. */
-FC_MUST_USE enum fc_err fc_transport_dial(struct fc_transport *transport, const struct fc_key *key,
-                                          struct fc_span endpoint);
+enum fc_err fc_transport_dial(struct fc_transport *transport, const struct fc_key *key,
+                              struct fc_span endpoint);
 /* FC_E_AGAIN when the link's queue is full: FC_EVENT_WRITABLE follows. FC_E_CLOSED, FC_E_NOMEM;
  * FC_E_BOUND for no bytes at all or more than FC_FRAME_BYTES_MAX. */
-FC_MUST_USE enum fc_err fc_transport_send(struct fc_transport *transport, fc_link link,
-                                          struct fc_span bytes);
+enum fc_err fc_transport_send(struct fc_transport *transport, fc_link link,
+                              struct fc_span bytes);
 /* No LINK_DOWN follows: the caller knows. What was queued still goes out, for two seconds at most.
  */
 void fc_transport_close(struct fc_transport *transport, fc_link link);

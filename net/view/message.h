@@ -36,7 +36,7 @@ struct fc_view_message {
 };
 
 /* FC_E_FORMAT, FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_view_decode(struct fc_span bytes, struct fc_view_message *out);
+enum fc_err fc_view_decode(struct fc_span bytes, struct fc_view_message *out);
 void fc_view_encode(const struct fc_view_message *message, struct fc_buf *out);
 
 #endif

@@ -52,8 +52,8 @@ struct fc_riblt {
  *   FC_E_BOUND   more than FC_RIBLT_SYMBOLS_MAX in all
  *   FC_E_FORMAT  not symbols of any set: more comes out than can be in them
  *   FC_E_NOMEM */
-FC_MUST_USE enum fc_err fc_riblt_add(struct fc_riblt *riblt, const struct fc_riblt_item *own,
-                                     uint32_t own_count, struct fc_span symbols);
+enum fc_err fc_riblt_add(struct fc_riblt *riblt, const struct fc_riblt_item *own,
+                         uint32_t own_count, struct fc_span symbols);
 /* Nothing is left in any symbol: `items` are all that differ. */
 bool fc_riblt_is_done(const struct fc_riblt *riblt);
 void fc_riblt_finish(struct fc_riblt *riblt);

@@ -255,9 +255,9 @@ struct fc_wire {
 
 /* Checks the whole message, items of lists too. FC_E_VERSION: of a kind that is not known;
  * FC_E_FORMAT, FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_wire_decode(struct fc_span bytes, struct fc_wire *out);
+enum fc_err fc_wire_decode(struct fc_span bytes, struct fc_wire *out);
 /* Appends. FC_E_NOMEM; FC_E_BOUND when it would not fit a frame. */
-FC_MUST_USE enum fc_err fc_wire_encode(const struct fc_wire *message, struct fc_buf *out);
+enum fc_err fc_wire_encode(const struct fc_wire *message, struct fc_buf *out);
 
 /* The begin of a RECORD or DELTA; what follows the tag is appended by the caller, encoded once for
  * all receivers. */

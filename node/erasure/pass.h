@@ -33,8 +33,8 @@ struct fc_erasure_pass {
 /* Takes the lock that allows one pass at a time. It waits for a pass that is already running
  * instead of relying on it, because that one may have begun before the latest deletion. Returns
  * the errors of the lock file. Call fc_erasure_pass_finish in either case. */
-FC_MUST_USE enum fc_err fc_erasure_pass_init(struct fc_erasure_pass *pass, struct fc_cli *cli,
-                                             struct fc_client *client);
+enum fc_err fc_erasure_pass_init(struct fc_erasure_pass *pass, struct fc_cli *cli,
+                                 struct fc_client *client);
 
 /* Runs all steps, records the outcome in the schedule and releases the lock. Failures become items
  * of the report. A `scheduled` pass keeps stores that were set aside recently. While the node's

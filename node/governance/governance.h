@@ -54,13 +54,13 @@ void fc_governance_ignore_option(const struct fc_option *option, const char *arg
 enum fc_exit fc_governance_open(struct fc_cli *cli, const char *records, struct fc_ledger **ledger);
 /* From records in any order. FC_E_UNKNOWN: the first charter is missing. Destroy *ledger even after
  * a failure. */
-FC_MUST_USE enum fc_err fc_governance_load(const struct fc_record_file *file,
-                                           struct fc_ledger **ledger);
+enum fc_err fc_governance_load(const struct fc_record_file *file,
+                               struct fc_ledger **ledger);
 /* Settles the disputes of a ledger that was loaded from `file`, in favour of this charter and those
  * before it. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_governance_follow(struct fc_ledger *ledger,
-                                             const struct fc_record_file *file,
-                                             const struct fc_hash *charter);
+enum fc_err fc_governance_follow(struct fc_ledger *ledger,
+                                 const struct fc_record_file *file,
+                                 const struct fc_hash *charter);
 /* From a node that is already being asked. */
 struct fc_client;
 enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,

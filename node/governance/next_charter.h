@@ -48,10 +48,9 @@ enum fc_exit fc_drafts_read(struct fc_cli *cli, const char *path, struct fc_reco
  * version are then removed, so that the file can be submitted.
  *
  * Returns FC_E_FORMAT or the errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft,
-                                      bool complete);
+enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft, bool complete);
 
 /* Adds the drafts that the key file `from` has signed to those of its copy `to`. */
-FC_MUST_USE enum fc_err fc_drafts_copy(const struct fc_cli *cli, const char *from, const char *to);
+enum fc_err fc_drafts_copy(const struct fc_cli *cli, const char *from, const char *to);
 
 #endif

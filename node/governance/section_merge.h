@@ -18,8 +18,7 @@ struct fc_section_versions {
  * version in force. If both have changed an item, the proposal's version of it wins. Equal input
  * gives equal bytes, so that signatures from several nodes can be merged. Returns FC_E_FORMAT if a
  * version is malformed, FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_section_merge(const char *name,
-                                         const struct fc_section_versions *versions,
-                                         struct fc_buf *out, bool *changes);
+enum fc_err fc_section_merge(const char *name, const struct fc_section_versions *versions,
+                             struct fc_buf *out, bool *changes);
 
 #endif

@@ -14,8 +14,8 @@ void fc_signed_decisions_add(struct fc_cli *cli, const struct fc_signing *signin
                              const struct fc_ledger *ledger, struct fc_span records);
 
 /* Adds the decisions that the key file `from` has signed to those of its copy `to`. */
-FC_MUST_USE enum fc_err fc_signed_decisions_copy(const struct fc_cli *cli, const struct fc_key *key,
-                                                 const char *from, const char *to);
+enum fc_err fc_signed_decisions_copy(const struct fc_cli *cli, const struct fc_key *key,
+                                     const char *from, const char *to);
 
 /* Finds the decisions that could still take effect but that `draft` does not carry over. It
  * considers those that the keys have signed and, if `on_node` is set, the partly signed ones that

@@ -34,7 +34,7 @@ struct fc_background_call {
 /* Queues the call, and borrows it until it is done. Returns FC_E_AGAIN if too many calls of its
  * kind are waiting, FC_E_CLOSED if its group is closed, and FC_E_NOMEM if there is no thread for
  * it. */
-FC_MUST_USE enum fc_err fc_call_submit(struct fc_background_call *call);
+enum fc_err fc_call_submit(struct fc_background_call *call);
 
 /* Fills in and submits `call`, which must not be pending. If it cannot be submitted, it runs at
  * once in this thread. */

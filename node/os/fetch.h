@@ -29,20 +29,20 @@ struct fc_fetch_setup {
     const atomic_bool *stop; /* once set, requests fail within about a second; may be NULL */
 };
 struct fc_fetch;
-FC_MUST_USE enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup,
-                                        struct fc_fetch **fetch);
+enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup,
+                            struct fc_fetch **fetch);
 void fc_fetch_destroy(struct fc_fetch *fetch); /* NULL is fine */
 
 /* http and https; up to five redirects, of https to https only. Appends the body, whatever the
  * status. FC_E_BOUND: larger than allowed; FC_E_IO: no answer; FC_E_ARG: no URL to ask;
  * FC_E_DENIED: an address that is not asked; `fault`, if given, is a sentence. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
-                                     unsigned *status, struct fc_error *fault);
+enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
+                         unsigned *status, struct fc_error *fault);
 /* The same with a body of a media type, which a redirect takes along. After a 303 the request
  * is a GET without it. */
-FC_MUST_USE enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *type,
-                                      struct fc_span body, struct fc_buf *out, unsigned *status,
-                                      struct fc_error *fault);
+enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *type,
+                          struct fc_span body, struct fc_buf *out, unsigned *status,
+                          struct fc_error *fault);
 
 /* What an answer's head says; a text is empty where it says nothing, or too much. */
 enum { FC_FETCH_URL_BYTES = FC_URL_BYTES };
@@ -72,9 +72,9 @@ struct fc_fetch_request {
 };
 /* fc_fetch_get and fc_fetch_post that tell the head as well. With a file `out` may be NULL, and
  * FC_E_FULL: there is no more room on its disk. */
-FC_MUST_USE enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
-                                     struct fc_buf *out, struct fc_fetch_head *head,
-                                     unsigned *status, struct fc_error *fault);
+enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
+                         struct fc_buf *out, struct fc_fetch_head *head,
+                         unsigned *status, struct fc_error *fault);
 /* Whether the same request may succeed later. */
 static inline bool fc_fetch_status_is_temporary(unsigned status)
 {

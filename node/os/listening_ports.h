@@ -6,6 +6,6 @@
 
 /* Appends the port of every listening socket, as two bytes in network order. Fails if /proc/self/fd
  * cannot be listed. */
-FC_MUST_USE enum fc_err fc_listening_ports(struct fc_buf *out);
+enum fc_err fc_listening_ports(struct fc_buf *out);
 
 #endif

@@ -13,8 +13,8 @@
  * started, FC_E_AGAIN on a timeout, FC_E_BOUND for too much output, and FC_E_IO if the program
  * fails. Each of these comes with a message in `error` that quotes neither the line nor the output.
  * May also return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_program_run(const char *line, uint64_t timeout_ms, size_t bytes_max,
-                                       struct fc_buf *out, struct fc_error *error);
+enum fc_err fc_program_run(const char *line, uint64_t timeout_ms, size_t bytes_max,
+                           struct fc_buf *out, struct fc_error *error);
 
 struct fc_confined_program {
     const char *const *words; /* its name and arguments, and NULL */
@@ -26,9 +26,8 @@ struct fc_confined_program {
 /* Like fc_program_run, for a program that processes untrusted data. It gets none of our
  * environment, and its memory is limited. The start of its standard error is appended to
  * `messages`. */
-FC_MUST_USE enum fc_err fc_program_run_confined(const struct fc_confined_program *program,
-                                                struct fc_buf *out, struct fc_buf *messages,
-                                                struct fc_error *error);
+enum fc_err fc_program_run_confined(const struct fc_confined_program *program, struct fc_buf *out,
+                                    struct fc_buf *messages, struct fc_error *error);
 
 #define FC_PROGRAM_INPUT  "{in}"
 #define FC_PROGRAM_OUTPUT "{out}"
@@ -40,9 +39,9 @@ FC_MUST_USE enum fc_err fc_program_run_confined(const struct fc_confined_program
  * If `line` contains "{in}", that is replaced by the path of a file that holds `input`. Likewise,
  * "{out}" becomes the path to which the program must write its result. Standard input or output is
  * then free for prompts. */
-FC_MUST_USE enum fc_err fc_program_run_interactive(const char *line, struct fc_span input,
-                                                   uint64_t timeout_ms, size_t bytes_max,
-                                                   struct fc_buf *out, struct fc_error *error);
+enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, uint64_t timeout_ms,
+                                       size_t bytes_max, struct fc_buf *out,
+                                       struct fc_error *error);
 
 /* Appends a word to a command line, quoted if necessary. */
 void fc_program_append_word(struct fc_buf *line, const char *word);

@@ -25,6 +25,6 @@ struct fc_self_run {
 /* Runs the child to its end, at normal priority. Returns FC_E_AGAIN if it was killed because of the
  * timeout or `stop`, FC_E_IO if it could not be started or crashed, FC_E_ARG if the input is too
  * long, FC_E_BOUND if an output is, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_spawn_self_and_wait(struct fc_self_run *run);
+enum fc_err fc_spawn_self_and_wait(struct fc_self_run *run);
 
 #endif

@@ -21,7 +21,7 @@ struct fc_batch {
     void (*progress)(void *ctx, uint32_t done, double elapsed_s);
 };
 /* How many jobs ran. FC_E_NOMEM, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_batch_run(const struct fc_batch *batch, uint32_t *ran);
+enum fc_err fc_batch_run(const struct fc_batch *batch, uint32_t *ran);
 
 /* Seconds on the monotonic clock. */
 double fc_batch_now_s(void);

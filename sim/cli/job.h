@@ -17,7 +17,7 @@ struct fc_job {
 bool fc_job_run(struct fc_run_config config, bool want_files, struct fc_job *job);
 
 /* Appends one of the result files to `out`. Returns the errors of fc_file_read. */
-FC_MUST_USE enum fc_err fc_job_read(const struct fc_job *job, const char *name, struct fc_buf *out);
+enum fc_err fc_job_read(const struct fc_job *job, const char *name, struct fc_buf *out);
 void fc_job_finish(struct fc_job *job);
 
 #endif

@@ -13,7 +13,7 @@ struct fc_scratch { /* all zero: none */
     pid_t keeper;
 };
 /* In $TMPDIR, or /tmp. FC_E_IO (errno says more), FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_scratch_create(struct fc_scratch *scratch);
+enum fc_err fc_scratch_create(struct fc_scratch *scratch);
 void fc_scratch_destroy(struct fc_scratch *scratch); /* the directory is gone when it returns */
 
 #endif

@@ -71,9 +71,8 @@ struct fc_import_settings {
 };
 
 /* Parses the options, which may be NULL. Returns FC_E_FORMAT if one is invalid. */
-FC_MUST_USE enum fc_err fc_import_settings(const struct fc_import_options *options,
-                                           struct fc_import_settings *out,
-                                           struct fc_topology_fault *error);
+enum fc_err fc_import_settings(const struct fc_import_options *options,
+                               struct fc_import_settings *out, struct fc_topology_fault *error);
 
 /* A named attribute of nodes or edges, such as a column of a table. */
 struct fc_attribute {
@@ -236,8 +235,7 @@ void fc_import_read_edge_list(struct fc_builder *builder, struct fc_span text,
 
 /* Reads a file, or standard input for "-", into an empty buffer, and decompresses it. Returns
  * FC_E_MISSING, FC_E_IO, FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_input_read(const char *path, struct fc_buf *out,
-                                      struct fc_topology_fault *error);
+enum fc_err fc_input_read(const char *path, struct fc_buf *out, struct fc_topology_fault *error);
 
 /* Returns the bytes as UTF-8; XML that declares a legacy encoding is left to its parser. The result
  * points into `bytes`, or into `scratch[0]` if it was converted from UTF-16, or into `scratch[1]`

@@ -35,21 +35,19 @@ struct fc_import_options {
 };
 
 /* Sets an option. Returns FC_E_FORMAT, and changes nothing, if the value is invalid. */
-FC_MUST_USE enum fc_err fc_import_set(struct fc_import_options *options,
-                                      enum fc_import_option option, const char *value,
-                                      struct fc_topology_fault *error);
+enum fc_err fc_import_set(struct fc_import_options *options, enum fc_import_option option,
+                          const char *value, struct fc_topology_fault *error);
 
 /* Reads a file, which may be compressed; "-" is standard input. `options` may be NULL. `seed` is
  * for latencies drawn from a range. The caller frees `out` with fc_topology_finish; it is empty on
  * error. Returns FC_E_FORMAT, with the message "file:line: problem", or FC_E_BOUND, FC_E_MISSING,
  * FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_import_file(const char *path, const struct fc_import_options *options,
-                                       uint64_t seed, struct fc_topology *out,
-                                       struct fc_topology_fault *error);
+enum fc_err fc_import_file(const char *path, const struct fc_import_options *options, uint64_t seed,
+                           struct fc_topology *out, struct fc_topology_fault *error);
 
 /* The same for uncompressed bytes. `name` appears in errors and may hint at units. */
-FC_MUST_USE enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
-                                        const struct fc_import_options *options, uint64_t seed,
-                                        struct fc_topology *out, struct fc_topology_fault *error);
+enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
+                            const struct fc_import_options *options, uint64_t seed,
+                            struct fc_topology *out, struct fc_topology_fault *error);
 
 #endif

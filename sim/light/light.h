@@ -98,8 +98,8 @@ struct fc_light_config {
 struct fc_light;
 
 /* All nodes down. FC_E_NOMEM, FC_E_ARG (an edge that leads nowhere), FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_light_create(const struct fc_light_config *config,
-                                        struct fc_light **light);
+enum fc_err fc_light_create(const struct fc_light_config *config,
+                            struct fc_light **light);
 void fc_light_destroy(struct fc_light *light); /* NULL is fine */
 /* For faults (groups, slow nodes, loss, cuts), alarms and time: up and down are this module's. */
 struct fc_network *fc_light_network(struct fc_light *light);

@@ -34,8 +34,7 @@ struct fc_light_joining {
 };
 
 /* Call once, before any node starts. Copies `joining`. May fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_light_allow_joining(struct fc_light *light,
-                                               const struct fc_light_joining *joining);
+enum fc_err fc_light_allow_joining(struct fc_light *light, const struct fc_light_joining *joining);
 
 /* Makes a node a newcomer, before its first start. `peers` is borrowed, and replaces the contact
  * that fc_light_start is given. */

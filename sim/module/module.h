@@ -49,8 +49,7 @@ void fc_module_confine(const char *folder);
 
 /* Validates and counts the protocol's parameters and counters, and leaves all values 0. Returns
  * FC_E_FORMAT if a declaration is invalid. */
-FC_MUST_USE enum fc_err fc_module_init(struct fc_module *module, const char *name,
-                                       const struct fedcat_protocol *protocol,
-                                       struct fc_error *error);
+enum fc_err fc_module_init(struct fc_module *module, const char *name,
+                           const struct fedcat_protocol *protocol, struct fc_error *error);
 
 #endif

@@ -97,8 +97,8 @@ struct fc_network_config {
 struct fc_network;
 
 /* Fails with FC_E_NOMEM, FC_E_BOUND (nodes). Out of memory later on ends the program. */
-FC_MUST_USE enum fc_err fc_network_create(const struct fc_network_config *config,
-                                          struct fc_network **network);
+enum fc_err fc_network_create(const struct fc_network_config *config,
+                              struct fc_network **network);
 void fc_network_destroy(struct fc_network *network); /* NULL is fine */
 
 /* -- nodes ------------------------------------------------------------------------------------ */
@@ -162,19 +162,19 @@ void fc_network_reroute(struct fc_network *network);
 void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to);
 /* FC_E_CLOSED: the link is no longer this node's, the message is dropped. FC_E_AGAIN: queue_max are
  * under way; news says when the link is writable. A link that was cut takes all and loses it. */
-FC_MUST_USE enum fc_err fc_network_send(struct fc_network *network, uint32_t from, uint32_t link,
-                                        struct fc_span bytes);
+enum fc_err fc_network_send(struct fc_network *network, uint32_t from, uint32_t link,
+                            struct fc_span bytes);
 /* As fc_network_send, but the line carries `wire_bytes` whatever the length of `bytes`. */
-FC_MUST_USE enum fc_err fc_network_send_as(struct fc_network *network, uint32_t from, uint32_t link,
-                                           struct fc_span bytes, uint32_t wire_bytes);
+enum fc_err fc_network_send_as(struct fc_network *network, uint32_t from, uint32_t link,
+                               struct fc_span bytes, uint32_t wire_bytes);
 /* The earliest time at which a message of this size waits neither for the node's uplink nor for
  * its link; it may be past. Link 0: the uplink alone. */
 uint64_t fc_network_ready_us(const struct fc_network *network, uint32_t from, uint32_t link,
                              uint32_t wire_bytes);
 uint64_t fc_network_verify_us(const struct fc_network *network, uint32_t node);
 /* A message of one number that stands for `wire_bytes`: what the line carries. */
-FC_MUST_USE enum fc_err fc_network_post(struct fc_network *network, uint32_t from, uint32_t link,
-                                        uint64_t tag, uint32_t wire_bytes);
+enum fc_err fc_network_post(struct fc_network *network, uint32_t from, uint32_t link,
+                            uint64_t tag, uint32_t wire_bytes);
 /* The far end hears of it after all that was sent before; this end hears no more of the link. */
 void fc_network_close(struct fc_network *network, uint32_t from, uint32_t link);
 /* Resets every link between the two: what is under way is lost, both ends notice after one

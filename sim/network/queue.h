@@ -38,7 +38,7 @@ struct fc_queue { /* all zero is empty, at the time 0 */
 };
 /* Not before the last one taken, nor before an `until_us` at which nothing was left. FC_E_NOMEM:
  * it was not put in. */
-FC_MUST_USE enum fc_err fc_queue_put(struct fc_queue *queue, const struct fc_happening *happening);
+enum fc_err fc_queue_put(struct fc_queue *queue, const struct fc_happening *happening);
 /* False when nothing is left at or before `until_us`. */
 bool fc_queue_take(struct fc_queue *queue, uint64_t until_us, struct fc_happening *out);
 /* One that will be taken about so many later, as far as it is known and near; NULL: none. */

@@ -30,10 +30,10 @@ struct fc_join {
 enum { FC_JOIN_RUNS_MAX = 20000 };
 /* Adds the summaries of a text of JSON lines; empty lines are fine. On failure `line` (from 1) says
  * where. FC_E_JSON, FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM; FC_E_CONTESTED as in repeats.h. */
-FC_MUST_USE enum fc_err fc_join_add(struct fc_join *join, struct fc_span json_lines,
-                                    uint32_t *line);
+enum fc_err fc_join_add(struct fc_join *join, struct fc_span json_lines,
+                        uint32_t *line);
 /* Groups and figures of all that was added. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_join_finish_groups(struct fc_join *join);
+enum fc_err fc_join_finish_groups(struct fc_join *join);
 /* name, set, measure, unit, runs, mean, deviation, ci95_low, ci95_high, min, max. */
 void fc_join_write_csv(const struct fc_join *join, struct fc_buf *out);
 void fc_join_finish(struct fc_join *join);

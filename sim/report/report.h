@@ -7,7 +7,7 @@
 
 /* `paths`: one directory that fc_results_write wrote, or files of JSON lines that are joined. `out`
  * "-" is standard output. On failure one line for people in `error`. */
-FC_MUST_USE enum fc_err fc_report_write(const char *const *paths, uint32_t count, const char *out,
-                                        struct fc_error *error);
+enum fc_err fc_report_write(const char *const *paths, uint32_t count, const char *out,
+                            struct fc_error *error);
 
 #endif

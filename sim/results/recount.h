@@ -19,8 +19,7 @@ void fc_recount_add(struct fc_results *results, const struct fc_results_event *e
 
 /* Call after fc_results_finish. Returns FC_E_FORMAT, with the first figure that differs in `error`,
  * or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_recount_compare(const struct fc_results *results,
-                                           const struct fc_summary *summary,
-                                           struct fc_error *error);
+enum fc_err fc_recount_compare(const struct fc_results *results, const struct fc_summary *summary,
+                               struct fc_error *error);
 
 #endif

@@ -21,7 +21,7 @@ struct fc_repeats { /* all zero at first */
 
 /* Returns FC_OK for a new run, FC_E_KNOWN for a repeat, FC_E_CONTESTED for a repeat with a
  * different trace, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_repeats_add(struct fc_repeats *repeats, const struct fc_summary *run);
+enum fc_err fc_repeats_add(struct fc_repeats *repeats, const struct fc_summary *run);
 
 /* Prints a warning if there were repeats. */
 void fc_repeats_warn(const struct fc_repeats *repeats, FILE *out);

@@ -5,13 +5,12 @@
 
 #include "store/util/os/output_file.h"
 
-FC_MUST_USE enum fc_err fc_result_file_open(const char *folder, const char *name,
-                                            struct fc_output_file *file);
+enum fc_err fc_result_file_open(const char *folder, const char *name, struct fc_output_file *file);
 
 /* `err` is the outcome of writing. The file takes its place only if that is FC_OK. */
-FC_MUST_USE enum fc_err fc_result_file_close(struct fc_output_file *file, enum fc_err err);
+enum fc_err fc_result_file_close(struct fc_output_file *file, enum fc_err err);
 
 /* Removes a file that an earlier run may have left. */
-FC_MUST_USE enum fc_err fc_result_file_remove(const char *folder, const char *name);
+enum fc_err fc_result_file_remove(const char *folder, const char *name);
 
 #endif

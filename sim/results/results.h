@@ -53,8 +53,8 @@ struct fc_results_config {
 };
 struct fc_results;
 /* FC_E_NOMEM, FC_E_ARG (no node, more than the maximum), FC_E_IO (events_path). */
-FC_MUST_USE enum fc_err fc_results_create(const struct fc_results_config *config,
-                                          struct fc_results **results);
+enum fc_err fc_results_create(const struct fc_results_config *config,
+                              struct fc_results **results);
 void fc_results_destroy(struct fc_results *results); /* NULL is fine */
 /* The length of an interval of the time series, as config.interval_us resolves it. */
 uint64_t fc_results_interval_us(const struct fc_results *results);
@@ -186,20 +186,20 @@ void fc_results_cost_read(struct fc_results_cost *cost, const struct fc_results_
 /* Fills the measures; name, seed, trace, command, sets, expects and what a topology library knows
  * (PATH_MEAN, DIAMETER, CLUSTERING, COMPONENTS) are the caller's to fill. FC_E_NOMEM when something
  * was lost on the way; FC_E_IO, FC_E_FULL: the raw trace is not whole (errno says more). */
-FC_MUST_USE enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
-                                          const struct fc_results_cost *cost,
-                                          struct fc_summary *summary);
+enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
+                              const struct fc_results_cost *cost,
+                              struct fc_summary *summary);
 /* Whether every honest node that is up holds all that was published (before finish, too). */
 bool fc_results_is_converged(const struct fc_results *results);
 
 /* Makes the directory when it is not there, and tries whether files can be written in it: said
  * before a run is better than after it. FC_E_IO (errno says more), FC_E_FULL, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_results_prepare(const char *dir);
+enum fc_err fc_results_prepare(const char *dir);
 /* Writes the files of docs/simulate/results.md into a directory, which is made when it is not
  * there. FC_E_IO (errno says more), FC_E_FULL, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_results_write(const struct fc_results *results,
-                                         const struct fc_summary *summary,
-                                         struct fc_span scenario_yaml, const char *dir);
+enum fc_err fc_results_write(const struct fc_results *results,
+                             const struct fc_summary *summary,
+                             struct fc_span scenario_yaml, const char *dir);
 
 /* What an errno of writing is: FC_E_IO or FC_E_FULL. */
 enum fc_err fc_results_failure(int error);

@@ -224,7 +224,7 @@ void fc_summary_write_json(const struct fc_summary *summary, struct fc_buf *out)
 bool fc_summary_read_scenario(struct fc_span json, struct fc_buf *out);
 /* One object, on one line or several. Names that are not known are passed over, so that newer
  * files can be read. FC_E_JSON, FC_E_FORMAT (a value of another kind), FC_E_BOUND, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_summary_parse(struct fc_span json, struct fc_summary *out);
+enum fc_err fc_summary_parse(struct fc_span json, struct fc_summary *out);
 
 /* A table of the classes for the terminal; nothing if there are none. */
 void fc_summary_print_classes(const struct fc_summary *summary, FILE *out);

@@ -67,7 +67,7 @@ struct fc_bootstrap_run {
 /* Sets run->bootstrap if the scenario has bootstrap lists or light nodes that join later; the other
  * functions do nothing without it. Call after the dishonest nodes are chosen. May fail with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_bootstrap_begin(struct fc_run *run);
+enum fc_err fc_bootstrap_begin(struct fc_run *run);
 void fc_bootstrap_finish(struct fc_run *run);
 
 /* Call whenever a node starts or stops. */

@@ -6,7 +6,7 @@
 #include "sim/scenario/scenario.h"
 
 /* `seed` as digits; NULL: 1. */
-FC_MUST_USE enum fc_err fc_check_scenario(const char *seed, struct fc_scenario *out,
-                                          struct fc_error *error);
+enum fc_err fc_check_scenario(const char *seed, struct fc_scenario *out,
+                              struct fc_error *error);
 
 #endif

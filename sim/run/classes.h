@@ -32,9 +32,8 @@ struct fc_classes {
 /* Assigns the initial nodes. `total` also counts later joiners and participants without a node. The
  * scenario must outlive the result, which must be finished even on failure. Returns FC_E_NOMEM, or
  * FC_E_ARG with a message. */
-FC_MUST_USE enum fc_err fc_classes_init(struct fc_classes *classes,
-                                        const struct fc_scenario *scenario, uint32_t total,
-                                        struct fc_error *error);
+enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario *scenario,
+                            uint32_t total, struct fc_error *error);
 void fc_classes_finish(struct fc_classes *classes); /* all zero is fine */
 
 /* Returns the index of the class with this name, or FC_CLASS_NONE. */

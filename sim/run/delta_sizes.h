@@ -28,7 +28,7 @@ struct fc_entry_change {
 };
 
 /* Enters the feed's initial entries. May fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_delta_sizes_preload(struct fc_run *run, uint32_t feed, uint32_t entries);
+enum fc_err fc_delta_sizes_preload(struct fc_run *run, uint32_t feed, uint32_t entries);
 
 /* Completes `delta` with its sizes, and enters it. `changes` has an element for each operation. */
 void fc_delta_sizes_publish(struct fc_run *run, const struct fc_publication *publication,

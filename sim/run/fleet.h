@@ -63,8 +63,8 @@ struct fc_publication {
 };
 
 /* All nodes made and down, members where the scenario seeds them. FC_E_ARG with a line. */
-FC_MUST_USE enum fc_err fc_fleet_create(const struct fc_fleet_config *config,
-                                        struct fc_fleet *fleet, struct fc_error *error);
+enum fc_err fc_fleet_create(const struct fc_fleet_config *config,
+                            struct fc_fleet *fleet, struct fc_error *error);
 void fc_fleet_finish(struct fc_fleet *fleet);
 
 /* These three are for a node that has a class and a site. The country may be empty. */
@@ -118,8 +118,8 @@ static inline uint32_t fc_fleet_host(const struct fc_fleet *fleet, uint32_t feed
     return fleet->world ? feed : fleet->nodes + (feed - fc_fleet_first_joiner_feed(fleet));
 }
 /* At the feed's host. FC_E_CLOSED when it is down; else what signing and storing say. */
-FC_MUST_USE enum fc_err fc_fleet_publish(struct fc_fleet *fleet,
-                                         struct fc_publication *publication);
+enum fc_err fc_fleet_publish(struct fc_fleet *fleet,
+                             struct fc_publication *publication);
 /* Active neighbours, up to `max`; how many there are. */
 uint32_t fc_fleet_neighbours(const struct fc_fleet *fleet, uint32_t node, uint32_t *out,
                              uint32_t max);

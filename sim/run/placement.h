@@ -22,9 +22,9 @@ struct fc_placement {
 /* Lists the sites that `spec` allows. `usable` has a flag for each site, or is NULL for all.
  * Returns FC_E_ARG if the selection is invalid or leaves no site, or FC_E_NOMEM. Call
  * fc_placement_finish even on failure. */
-FC_MUST_USE enum fc_err fc_placement_init(struct fc_placement *placement, struct fc_sites *sites,
-                                          const struct fc_place_spec *spec, const bool *usable,
-                                          struct fc_rng *rng, struct fc_topology_fault *fault);
+enum fc_err fc_placement_init(struct fc_placement *placement, struct fc_sites *sites,
+                              const struct fc_place_spec *spec, const bool *usable,
+                              struct fc_rng *rng, struct fc_topology_fault *fault);
 
 void fc_placement_finish(struct fc_placement *placement);
 

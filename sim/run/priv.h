@@ -144,9 +144,9 @@ static inline void fc_run_alarm(struct fc_run *run, uint64_t at_us, enum fc_acti
 /* sim/run/place.c */
 /* Settles the numbers of nodes that depend on the topology, and checks the scenario with them.
  * FC_E_ARG with a line; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_run_count_nodes(struct fc_run *run);
+enum fc_err fc_run_count_nodes(struct fc_run *run);
 /* Gives each initial node a site and creates the underlay. Errors as above. */
-FC_MUST_USE enum fc_err fc_run_place_nodes(struct fc_run *run);
+enum fc_err fc_run_place_nodes(struct fc_run *run);
 /* Gives a site to a node that is about to join, and has its class. */
 void fc_run_place_newcomer(struct fc_run *run, uint32_t node);
 /* A unique name for an initial node: "Paris" for the first at its site, then "Paris#17". */
@@ -166,12 +166,12 @@ void fc_countries_warn_of_hubs(struct fc_run *run);
 
 /* sim/run/faults/fault_underlay.c */
 /* Chooses the sites or edges of a fault, and lists the nodes there. FC_E_ARG, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *fault,
-                                               struct fc_topology_fault *why);
+enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *fault,
+                                   struct fc_topology_fault *why);
 /* FC_E_ARG: the selection of any fault names something unknown, or matches nothing. */
-FC_MUST_USE enum fc_err fc_fault_check_selection(struct fc_run *run,
-                                                 const struct fc_active_fault *fault,
-                                                 struct fc_topology_fault *why);
+enum fc_err fc_fault_check_selection(struct fc_run *run,
+                                     const struct fc_active_fault *fault,
+                                     struct fc_topology_fault *why);
 void fc_fault_end_outages(struct fc_run *run);
 /* Warns if routes of other nodes pass through the sites that a partition or isolation separates. */
 void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *fault);
@@ -199,15 +199,15 @@ void fc_event_fault(struct fc_run *run, const char *kind, const struct fc_active
 
 /* sim/run/driver/conclude.c: fills the summary, and writes it where that was asked for. FC_E_NOMEM,
  * FC_E_IO, FC_E_FULL, with a line. */
-FC_MUST_USE enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *start,
-                                        struct fc_summary *summary);
+enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *start,
+                            struct fc_summary *summary);
 
 /* Rows of a replica now, mean; whole nodes only. */
 double fc_run_rows(const struct fc_run *run);
 
 /* sim/run/driver/files.c: the files of results, into the directory that was asked for. FC_E_IO, FC_E_FULL,
  * FC_E_NOMEM, with a line. */
-FC_MUST_USE enum fc_err fc_run_write(struct fc_run *run, const struct fc_summary *summary);
+enum fc_err fc_run_write(struct fc_run *run, const struct fc_summary *summary);
 
 /* sim/run/pick.c: what the run itself chooses */
 /* An exponential time with this mean. */
@@ -329,7 +329,7 @@ void fc_run_warn_of_unused_keys(struct fc_run *run);
 
 /* sim/run/modules.c */
 /* Loads the modules that the run's nodes use. FC_E_NOMEM; FC_E_ARG, with the run's error set. */
-FC_MUST_USE enum fc_err fc_run_modules_begin(struct fc_run *run);
+enum fc_err fc_run_modules_begin(struct fc_run *run);
 /* Adds the modules' counters to the summary, as NAME.COUNTER. */
 void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary);
 
@@ -337,7 +337,7 @@ void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary);
 /* Renames the sites n1, n2, ... of a generated topology to n0, n1, ..., as nodes are numbered. */
 void fc_names_number_sites(struct fc_topology *topology);
 /* Looks up config.node, once the nodes have their names. FC_E_ARG, with a line. */
-FC_MUST_USE enum fc_err fc_names_select(struct fc_run *run);
+enum fc_err fc_names_select(struct fc_run *run);
 /* Both replace the internal names that fc_fleet_name returns. */
 void fc_names_print(const struct fc_run *run, const char *line);
 void fc_names_copy(const struct fc_run *run, const char *message, char *out, size_t out_bytes);

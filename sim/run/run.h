@@ -32,8 +32,8 @@ struct fc_run_config {
 /* Fills the summary; `failure` in it is not empty when a promise was broken, and an unmet
  * expectation is marked. FC_E_ARG: the scenario asks for what cannot be done (one line in `error`);
  * FC_E_NOMEM, FC_E_IO, FC_E_FULL. */
-FC_MUST_USE enum fc_err fc_run(const struct fc_run_config *config, struct fc_summary *summary,
-                               struct fc_error *error);
+enum fc_err fc_run(const struct fc_run_config *config, struct fc_summary *summary,
+                   struct fc_error *error);
 /* At most so many nodes join those of the start. */
 uint32_t fc_run_newcomers(const struct fc_scenario *scenario);
 /* No promise broken and every expectation met. */

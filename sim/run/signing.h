@@ -20,7 +20,7 @@ struct fc_run_signing {
 bool fc_signing_needs_gates(const struct fc_scenario *scenario);
 
 /* Does nothing in a run without gates. Returns FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_signing_begin(struct fc_run *run);
+enum fc_err fc_signing_begin(struct fc_run *run);
 void fc_signing_finish(struct fc_run *run);
 
 /* Lets each running node sign what is due, and sets the next alarm. */

@@ -16,8 +16,7 @@ struct fc_withholding {            /* of one group; all zero at first */
 };
 
 /* Chooses a group's victims and feeds. FC_E_ARG, which sets `why`; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_withhold_begin(struct fc_run *run, uint32_t group,
-                                          struct fc_topology_fault *why);
+enum fc_err fc_withhold_begin(struct fc_run *run, uint32_t group, struct fc_topology_fault *why);
 void fc_withhold_finish(struct fc_withholding *withholding);
 
 /* In these, `liar` is a node that withholds. */

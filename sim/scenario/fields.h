@@ -83,19 +83,19 @@ struct fc_field_fault {
 };
 /* Values at `base`, where the section's struct begins. Reading replaces the value, or leaves it as
  * it is and says why: FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_field_read(const struct fc_field *field, const struct fc_yaml_node *node,
-                                      void *base, struct fc_field_fault *fault);
+enum fc_err fc_field_read(const struct fc_field *field, const struct fc_yaml_node *node,
+                          void *base, struct fc_field_fault *fault);
 /* As YAML on one line. False: nothing is there to be written. */
 bool fc_field_write(const struct fc_field *field, const void *base, struct fc_buf *out);
 /* For storage that holds nothing yet. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_field_preset(const struct fc_field *field, void *base);
+enum fc_err fc_field_preset(const struct fc_field *field, void *base);
 void fc_field_finish(const struct fc_field *field, void *base);
 void fc_pick_finish(struct fc_pick *pick);
 
 /* sim/scenario/pick_names.c: FC_FIELD_SITES and FC_FIELD_EDGES. Finish the pick on failure too. */
-FC_MUST_USE enum fc_err fc_pick_read_names(const struct fc_field *field,
-                                           const struct fc_yaml_node *node, struct fc_pick *pick,
-                                           struct fc_field_fault *fault);
+enum fc_err fc_pick_read_names(const struct fc_field *field,
+                               const struct fc_yaml_node *node, struct fc_pick *pick,
+                               struct fc_field_fault *fault);
 void fc_pick_write_names(const struct fc_pick *pick, struct fc_buf *out);
 void fc_pick_free_names(struct fc_pick *pick);
 
@@ -114,26 +114,26 @@ enum fc_err fc_scenario_fail(const struct fc_scenario_source *source, enum fc_er
                              const struct fc_yaml_node *at, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 /* fc_field_read, with its fault reported in that way. */
-FC_MUST_USE enum fc_err fc_scenario_read_field(const struct fc_scenario_source *source,
-                                               const struct fc_field *field,
-                                               const struct fc_yaml_node *node, void *base);
+enum fc_err fc_scenario_read_field(const struct fc_scenario_source *source,
+                                   const struct fc_field *field,
+                                   const struct fc_yaml_node *node, void *base);
 
 /* Into a scenario that has been initialised; what is not given stays as it is. */
-FC_MUST_USE enum fc_err fc_scenario_read(const struct fc_scenario_source *source,
-                                         const struct fc_yaml_node *root, struct fc_scenario *out);
+enum fc_err fc_scenario_read(const struct fc_scenario_source *source,
+                             const struct fc_yaml_node *root, struct fc_scenario *out);
 /* A whole text, without the checks across fields. `root` is to be finished either way; on failure
  * `out` is all zero. */
-FC_MUST_USE enum fc_err fc_scenario_read_text(const struct fc_scenario_source *source,
-                                              const char *name, struct fc_span text,
-                                              struct fc_yaml_node *root, struct fc_scenario *out);
+enum fc_err fc_scenario_read_text(const struct fc_scenario_source *source,
+                                  const char *name, struct fc_span text,
+                                  struct fc_yaml_node *root, struct fc_scenario *out);
 /* A map: the keys that are given. A list: replaces the one there is. */
-FC_MUST_USE enum fc_err fc_section_read(const struct fc_scenario_source *source,
-                                        const struct fc_section *section,
-                                        const struct fc_yaml_node *node, struct fc_scenario *out);
+enum fc_err fc_section_read(const struct fc_scenario_source *source,
+                            const struct fc_section *section,
+                            const struct fc_yaml_node *node, struct fc_scenario *out);
 /* Into memory that holds nothing; on failure it holds nothing. */
-FC_MUST_USE enum fc_err fc_scenario_read_item(const struct fc_scenario_source *source,
-                                              const struct fc_section *section,
-                                              const struct fc_yaml_node *node, void *item);
+enum fc_err fc_scenario_read_item(const struct fc_scenario_source *source,
+                                  const struct fc_section *section,
+                                  const struct fc_yaml_node *node, void *item);
 void fc_item_finish(const struct fc_section *section, void *item);
 void fc_section_finish(const struct fc_section *section, struct fc_scenario *scenario);
 unsigned fc_item_word(const struct fc_section *section, const void *item); /* 0: not worded */
@@ -141,9 +141,9 @@ void *fc_section_item(const struct fc_section *section, const struct fc_scenario
                       uint32_t index); /* NULL past the last */
 uint32_t fc_section_count(const struct fc_section *section, const struct fc_scenario *scenario);
 
-FC_MUST_USE enum fc_err fc_scenario_topology_read(const struct fc_scenario_source *source,
-                                                  const struct fc_yaml_node *map,
-                                                  struct fc_scenario *out);
+enum fc_err fc_scenario_topology_read(const struct fc_scenario_source *source,
+                                      const struct fc_yaml_node *map,
+                                      struct fc_scenario *out);
 enum { FC_TOPOLOGY_KEY_MAX = 48 };
 void fc_scenario_topology_write(const struct fc_scenario *scenario, struct fc_buf *out);
 
@@ -152,8 +152,8 @@ struct fc_scenario_clash {
     char key[64];
     char text[300];
 };
-FC_MUST_USE enum fc_err fc_scenario_find_clash(const struct fc_scenario *scenario,
-                                               struct fc_scenario_clash *clash);
+enum fc_err fc_scenario_find_clash(const struct fc_scenario *scenario,
+                                   struct fc_scenario_clash *clash);
 
 struct fc_scenario_item { /* what is being checked */
     const struct fc_scenario *scenario;
@@ -175,8 +175,8 @@ void fc_scenario_write_item(const struct fc_section *section, const void *item, 
 
 /* What --small would say of its assignments, before anybody asks for it. `list`: where they stand
  * in a file; NULL: nowhere. */
-FC_MUST_USE enum fc_err fc_scenario_check_small(const struct fc_scenario_source *source,
-                                                const struct fc_yaml_node *list,
-                                                const struct fc_scenario *scenario);
+enum fc_err fc_scenario_check_small(const struct fc_scenario_source *source,
+                                    const struct fc_yaml_node *list,
+                                    const struct fc_scenario *scenario);
 
 #endif

@@ -19,9 +19,8 @@ bool fc_scenario_uses_module(const struct fc_scenario *scenario, const char *nam
 
 /* Loads a module and reads its parameters. On failure, returns FC_E_FORMAT with the offending key
  * and the reason in `clash`. */
-FC_MUST_USE enum fc_err fc_scenario_load_module(const struct fc_scenario *scenario,
-                                                const char *name, struct fc_module *out,
-                                                struct fc_scenario_clash *clash);
+enum fc_err fc_scenario_load_module(const struct fc_scenario *scenario, const char *name,
+                                    struct fc_module *out, struct fc_scenario_clash *clash);
 
 /* Whether every protocol that the scenario names exists, loads and can run on its nodes. */
 bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash);
@@ -36,8 +35,7 @@ void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf
 /* Appends the description, parameters and counters of the module with this name or path, for a
  * terminal. A name is searched as for a scenario in the current directory. Returns FC_E_FORMAT if
  * the module cannot be loaded. */
-FC_MUST_USE enum fc_err fc_module_describe(const char *origin, struct fc_buf *out,
-                                           struct fc_error *error);
+enum fc_err fc_module_describe(const char *origin, struct fc_buf *out, struct fc_error *error);
 
 struct fc_module_files {
     char name[FC_MODULE_NAME_BYTES];
@@ -56,7 +54,7 @@ bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index
  * the module's file. All parameters, including defaults, are read from the original and stored in
  * the scenario, so this process need not be able to load the copy. May fail with FC_E_FORMAT,
  * FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *name,
-                                                const char *path);
+enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *name,
+                                    const char *path);
 
 #endif

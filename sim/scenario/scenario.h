@@ -268,30 +268,30 @@ struct fc_scenario {
 };
 
 /* A scenario of defaults alone: no workload, no faults. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_scenario_init(struct fc_scenario *scenario, const char *name);
+enum fc_err fc_scenario_init(struct fc_scenario *scenario, const char *name);
 /* Reads and checks a whole file; paths in it are taken from its directory. FC_E_FORMAT, FC_E_BOUND,
  * FC_E_NOMEM, FC_E_IO, FC_E_MISSING; `out` is all zero then and needs no finish. */
-FC_MUST_USE enum fc_err fc_scenario_load(const char *path, struct fc_scenario *out,
-                                         struct fc_error *error);
+enum fc_err fc_scenario_load(const char *path, struct fc_scenario *out,
+                             struct fc_error *error);
 /* A text in place of a file. FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM; `out` as above. */
-FC_MUST_USE enum fc_err fc_scenario_parse(const char *name, struct fc_span text,
-                                          struct fc_scenario *out, struct fc_error *error);
+enum fc_err fc_scenario_parse(const char *name, struct fc_span text,
+                              struct fc_scenario *out, struct fc_error *error);
 /* A file where the name has a '/' or ends in .yaml, else a shipped scenario. As fc_scenario_load.
  */
-FC_MUST_USE enum fc_err fc_scenario_open(const char *name, struct fc_scenario *out,
-                                         struct fc_error *error);
+enum fc_err fc_scenario_open(const char *name, struct fc_scenario *out,
+                             struct fc_error *error);
 /* FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_scenario_copy(const struct fc_scenario *scenario,
-                                         struct fc_scenario *out);
+enum fc_err fc_scenario_copy(const struct fc_scenario *scenario,
+                             struct fc_scenario *out);
 void fc_scenario_finish(struct fc_scenario *scenario); /* all zero is fine */
 
 /* `federation.nodes=100`, `workload.0.rate=10/s`, `faults.2={at: 5 s, what: heal}` (one more than
  * there are: added), `faults=[]`; the value is written as in a file. Not the checks across fields:
  * they come when all is set. On error the scenario is as before. */
-FC_MUST_USE enum fc_err fc_scenario_set(struct fc_scenario *scenario, const char *assignment,
-                                        struct fc_error *error);
+enum fc_err fc_scenario_set(struct fc_scenario *scenario, const char *assignment,
+                            struct fc_error *error);
 /* The scenario's own assignments for a quick look, `small:`. */
-FC_MUST_USE enum fc_err fc_scenario_set_small(struct fc_scenario *scenario, struct fc_error *error);
+enum fc_err fc_scenario_set_small(struct fc_scenario *scenario, struct fc_error *error);
 /* The next value of a list like "3,5,7" or "[0, 1],[2]"; commas within brackets or quotes do not
  * part. False at its end. `value` is within the list, blanks around it left out. */
 bool fc_scenario_next_value(const char **list, struct fc_span *value);
@@ -299,7 +299,7 @@ bool fc_scenario_next_value(const char **list, struct fc_span *value);
 /* Checks across fields; load, parse and open have done it, set has not. FC_E_FORMAT. Empties
  * `small:` if it names something that assignments have removed, so that the scenario can be written
  * and read again. */
-FC_MUST_USE enum fc_err fc_scenario_check(struct fc_scenario *scenario, struct fc_error *error);
+enum fc_err fc_scenario_check(struct fc_scenario *scenario, struct fc_error *error);
 /* Every value, defaults included, as a file that parses to the same scenario (but for `name` and
  * lines): for replay and report. */
 void fc_scenario_write(const struct fc_scenario *scenario, struct fc_buf *out);

@@ -14,6 +14,6 @@ struct fc_checksum {
 struct fc_checksum fc_checksum_of(struct fc_span bytes);
 
 /* Computes the checksum of a file's contents. Returns the errors of fc_file_read. */
-FC_MUST_USE enum fc_err fc_checksum_file(const char *path, struct fc_checksum *out);
+enum fc_err fc_checksum_file(const char *path, struct fc_checksum *out);
 
 #endif

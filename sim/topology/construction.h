@@ -17,9 +17,8 @@ uint32_t fc_topology_distance_us(const struct fc_latency *latency, uint32_t dist
 
 /* Sets the latency of each edge whose latency is FC_TOPOLOGY_NONE. Returns FC_E_ARG if latencies
  * come from the map and a site has no coordinates. */
-FC_MUST_USE enum fc_err fc_topology_time(struct fc_topology *topology,
-                                         const struct fc_latency *latency, struct fc_rng *rng,
-                                         struct fc_topology_fault *error);
+enum fc_err fc_topology_time(struct fc_topology *topology, const struct fc_latency *latency,
+                             struct fc_rng *rng, struct fc_topology_fault *error);
 
 /* The first line of the edge lists that this program writes, by which a reader recognises them. */
 #define FC_EDGE_LIST_START "# The nodes in their order"

@@ -15,16 +15,16 @@ struct fc_graph {
 };
 /* Ring, torus (spec->rows set), star, erdos-renyi by probability, regular, barabasi-albert or
  * watts-strogatz; parameters have been checked. FC_E_NOMEM; FC_E_ARG: igraph refused. */
-FC_MUST_USE enum fc_err fc_graph_make(const struct fc_topology_spec *spec, struct fc_rng *rng,
-                                      struct fc_graph *out, struct fc_topology_fault *fault);
+enum fc_err fc_graph_make(const struct fc_topology_spec *spec, struct fc_rng *rng,
+                          struct fc_graph *out, struct fc_topology_fault *fault);
 /* How many parts there are, and which nodes are in the largest (the first of equals): one flag a
  * node, freed with free(). FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_graph_parts(uint32_t node_count, const struct fc_edge *edges,
-                                       uint64_t edge_count, uint32_t *parts, bool **in_largest,
-                                       uint32_t *largest);
+enum fc_err fc_graph_parts(uint32_t node_count, const struct fc_edge *edges,
+                           uint64_t edge_count, uint32_t *parts, bool **in_largest,
+                           uint32_t *largest);
 /* Fills in parts, clustering and paths of a topology that is not whole. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_graph_measure(const struct fc_topology *topology, uint32_t sources_max,
-                                         struct fc_topology_shape *shape);
+enum fc_err fc_graph_measure(const struct fc_topology *topology, uint32_t sources_max,
+                             struct fc_topology_shape *shape);
 
 /* -- graphs with attributes, GraphML and GML -------------------------------------------------- */
 
@@ -52,8 +52,8 @@ struct fc_graph_reader {
 };
 /* Reads the first graph of a GraphML or GML text, which is not empty. FC_E_FORMAT, with "Line 5:
  * what" where XML is broken; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_graph_read(struct fc_span text, bool gml,
-                                      const struct fc_graph_reader *reader,
-                                      struct fc_topology_fault *fault);
+enum fc_err fc_graph_read(struct fc_span text, bool gml,
+                          const struct fc_graph_reader *reader,
+                          struct fc_topology_fault *fault);
 
 #endif

@@ -16,8 +16,8 @@ struct fc_routes;
 
 /* The topology is borrowed. `tree_bytes`: the memory for trees. FC_E_NOMEM. Running out of memory
  * later ends the program. */
-FC_MUST_USE enum fc_err fc_routes_create(const struct fc_topology *topology, uint64_t tree_bytes,
-                                         struct fc_routes **routes);
+enum fc_err fc_routes_create(const struct fc_topology *topology, uint64_t tree_bytes,
+                             struct fc_routes **routes);
 void fc_routes_destroy(struct fc_routes *routes); /* NULL is fine */
 
 struct fc_route {

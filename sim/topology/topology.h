@@ -128,7 +128,7 @@ const char *fc_topology_kind_name(enum fc_topology_kind kind);
 /* One line for people. */
 const char *fc_topology_kind_summary(enum fc_topology_kind kind);
 /* FC_E_MISSING when no kind has this name. */
-FC_MUST_USE enum fc_err fc_topology_kind_find(const char *name, enum fc_topology_kind *kind);
+enum fc_err fc_topology_kind_find(const char *name, enum fc_topology_kind *kind);
 
 enum fc_topology_value {
     FC_TOPOLOGY_COUNT, /* uint32_t */
@@ -151,25 +151,25 @@ struct fc_topology_param {
     uint64_t min, max; /* of a count; 0 with a min of 1 is none */
 };
 extern const struct fc_topology_param fc_topology_params[]; /* ends with a NULL name */
-FC_MUST_USE enum fc_err fc_topology_spec_set(struct fc_topology_spec *spec, const char *name,
-                                             const char *value, struct fc_topology_fault *fault);
+enum fc_err fc_topology_spec_set(struct fc_topology_spec *spec, const char *name,
+                                 const char *value, struct fc_topology_fault *fault);
 
 /* What fc_topology_generate asks of them before it begins. FC_E_ARG: parameters that do not go
  * together; FC_E_BOUND: too large. */
-FC_MUST_USE enum fc_err fc_topology_spec_check(const struct fc_topology_spec *spec,
-                                               struct fc_topology_fault *fault);
+enum fc_err fc_topology_spec_check(const struct fc_topology_spec *spec,
+                                   struct fc_topology_fault *fault);
 /* FC_E_ARG, FC_E_BOUND: as fc_topology_spec_check; FC_E_AGAIN: no connected
  * graph came out in 100 tries; FC_E_NOMEM. `out` is empty on error. */
-FC_MUST_USE enum fc_err fc_topology_generate(const struct fc_topology_spec *spec, uint64_t seed,
-                                             struct fc_topology *out,
-                                             struct fc_topology_fault *fault);
+enum fc_err fc_topology_generate(const struct fc_topology_spec *spec, uint64_t seed,
+                                 struct fc_topology *out,
+                                 struct fc_topology_fault *fault);
 void fc_topology_finish(struct fc_topology *topology); /* all zero is fine */
 
 /* For those who fill in sites and edges themselves (heap arrays, handed over): checks names, hubs
  * and bounds, sorts the edges, merges those given twice alike, and makes the indexes. Regions and
  * places are made from the sites. FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_topology_index(struct fc_topology *topology,
-                                          struct fc_topology_fault *fault);
+enum fc_err fc_topology_index(struct fc_topology *topology,
+                              struct fc_topology_fault *fault);
 
 /* -- asking ----------------------------------------------------------------------------------- */
 
@@ -197,8 +197,8 @@ struct fc_topology_shape {
 };
 /* Paths from at most `sources_max` nodes, evenly spaced (0: all of them, or as many as take some
  * seconds). FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_topology_describe(const struct fc_topology *topology,
-                                             uint32_t sources_max, struct fc_topology_shape *out);
+enum fc_err fc_topology_describe(const struct fc_topology *topology,
+                                 uint32_t sources_max, struct fc_topology_shape *out);
 void fc_topology_shape_finish(struct fc_topology_shape *shape);
 
 /* -- writing files; sim/import reads them ----------------------------------------------------- */
@@ -215,8 +215,8 @@ enum fc_topology_format fc_topology_format_of(const char *path, enum fc_topology
 /* Replaces the file when all is written; "-" is standard output. What is written as GraphML and
  * loaded again has the same digest; as edge list too, when no site has a country or a place.
  * FC_E_ARG: the format cannot say it; FC_E_BOUND, FC_E_IO, FC_E_FULL, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_topology_save(const struct fc_topology *topology, const char *path,
-                                         enum fc_topology_format format,
-                                         struct fc_topology_fault *fault);
+enum fc_err fc_topology_save(const struct fc_topology *topology, const char *path,
+                             enum fc_topology_format format,
+                             struct fc_topology_fault *fault);
 
 #endif

@@ -20,15 +20,14 @@ uint32_t fc_sites_lookup(struct fc_sites *sites, const char *name);
 
 /* Like fc_sites_lookup, but fails with FC_E_ARG and a message: "names 'Pari', which is not a site
  * ...". */
-FC_MUST_USE enum fc_err fc_sites_find(struct fc_sites *sites, const char *name, uint32_t *site,
-                                      struct fc_topology_fault *fault);
+enum fc_err fc_sites_find(struct fc_sites *sites, const char *name, uint32_t *site,
+                          struct fc_topology_fault *fault);
 
 /* Sets `chosen[site]` for the sites of a selection by `sites` or `countries`, and for all sites if
  * there is no selection. A share of the countries is drawn from `rng`. FC_E_ARG: an unknown site,
  * or a country without sites. */
-FC_MUST_USE enum fc_err fc_sites_select(struct fc_sites *sites, const struct fc_pick *pick,
-                                        struct fc_rng *rng, bool *chosen,
-                                        struct fc_topology_fault *fault);
+enum fc_err fc_sites_select(struct fc_sites *sites, const struct fc_pick *pick, struct fc_rng *rng,
+                            bool *chosen, struct fc_topology_fault *fault);
 
 /* Sets `count` random flags among `total`, which must all be clear. */
 void fc_choose_at_random(struct fc_rng *rng, bool *chosen, uint32_t total, uint32_t count);

@@ -21,8 +21,8 @@ struct fc_underlay_config {
 struct fc_underlay;
 
 /* Creates an underlay, which the caller destroys. May fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_underlay_create(const struct fc_underlay_config *config,
-                                           struct fc_underlay **underlay);
+enum fc_err fc_underlay_create(const struct fc_underlay_config *config,
+                               struct fc_underlay **underlay);
 void fc_underlay_destroy(struct fc_underlay *underlay); /* NULL is fine */
 
 /* Returns the default latency between two nodes at the same site. If the topology connects all
@@ -87,8 +87,7 @@ bool fc_underlay_find_transit(struct fc_underlay *underlay, const bool *flagged,
 
 /* Records the load of the edges in intervals of this length from now on. May fail with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_underlay_record_loads(struct fc_underlay *underlay,
-                                                 uint64_t interval_us);
+enum fc_err fc_underlay_record_loads(struct fc_underlay *underlay, uint64_t interval_us);
 
 /* Counts a message on the current route. A message without a route is not counted. */
 void fc_underlay_count(struct fc_underlay *underlay, uint64_t now_us, uint32_t from, uint32_t to,
@@ -100,6 +99,6 @@ void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
 
 /* Writes edges.csv, edge_loads.csv and borders.csv, if they have rows. Call fc_underlay_summarize
  * first. May fail with FC_E_IO (see errno), FC_E_FULL or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir);
+enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir);
 
 #endif

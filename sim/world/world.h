@@ -76,8 +76,8 @@ struct fc_world_config {
 };
 struct fc_world;
 
-FC_MUST_USE enum fc_err fc_world_create(const struct fc_world_config *config,
-                                        struct fc_world **world);
+enum fc_err fc_world_create(const struct fc_world_config *config,
+                            struct fc_world **world);
 void fc_world_destroy(struct fc_world *world); /* NULL is fine */
 
 /* A node and the participant that operates it, not admitted yet. `bootstrap`: whom it dials first,

@@ -38,21 +38,21 @@ struct fc_fix {
 void fc_verify_report(struct fc_verify *verify, const char *text, const struct fc_hash *participant,
                       const struct fc_hash *key_hash, bool whole);
 /* Nothing when this is no repair. */
-FC_MUST_USE enum fc_err fc_verify_fix(struct fc_verify *verify, enum fc_fix_kind kind,
-                                      enum fc_table table, struct fc_span key);
+enum fc_err fc_verify_fix(struct fc_verify *verify, enum fc_fix_kind kind,
+                          enum fc_table table, struct fc_span key);
 /* store/maintenance/step.c */
-FC_MUST_USE enum fc_err fc_verify_steps(struct fc_verify *verify);
-FC_MUST_USE enum fc_err fc_verify_apply_fixes(struct fc_verify *verify,
-                                              const struct fc_replica_row *row);
+enum fc_err fc_verify_steps(struct fc_verify *verify);
+enum fc_err fc_verify_apply_fixes(struct fc_verify *verify,
+                                  const struct fc_replica_row *row);
 /* Calls back for the rows of a table whose keys begin with `prefix`. */
-FC_MUST_USE enum fc_err fc_verify_scan(
+enum fc_err fc_verify_scan(
     struct fc_verify *verify, enum fc_table table, struct fc_span prefix,
     enum fc_err (*each)(void *ctx, struct fc_span key, struct fc_span value), void *ctx);
 /* How many feeds hold it; one more; one less. */
 size_t fc_verify_generation_count(const struct fc_verify *verify, uint32_t generation);
-FC_MUST_USE enum fc_err fc_verify_generation_add(struct fc_verify *verify, uint32_t generation);
+enum fc_err fc_verify_generation_add(struct fc_verify *verify, uint32_t generation);
 void fc_verify_generation_remove(struct fc_verify *verify, uint32_t generation);
-FC_MUST_USE enum fc_err fc_verify_feed(struct fc_verify *verify, const struct fc_replica_row *row);
-FC_MUST_USE enum fc_err fc_verify_heads(struct fc_verify *verify, struct fc_replica_row *row);
+enum fc_err fc_verify_feed(struct fc_verify *verify, const struct fc_replica_row *row);
+enum fc_err fc_verify_heads(struct fc_verify *verify, struct fc_replica_row *row);
 
 #endif

@@ -24,9 +24,8 @@ enum { FC_VERIFY_PARTS = FC_VERIFY_INDEX + 1 };
 
 /* Runs one step of fc_replica_verify with `repair`. `participant` selects the feed for
  * FC_VERIFY_FEED. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_replica_repair(struct fc_replica *replica, enum fc_verify_part part,
-                                          const struct fc_hash *participant,
-                                          void (*found)(void *ctx, const struct fc_damage *damage),
-                                          void *ctx);
+enum fc_err fc_replica_repair(struct fc_replica *replica, enum fc_verify_part part,
+                              const struct fc_hash *participant,
+                              void (*found)(void *ctx, const struct fc_damage *damage), void *ctx);
 
 #endif

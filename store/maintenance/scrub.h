@@ -16,14 +16,14 @@ bool fc_scrub_needed(const struct fc_replica *replica);
 /* Checks the file's pages and runs a whole pass, needed or not. Returns FC_E_FULL if there is no
  * space for a second copy of the rows, FC_E_ARG if the store is in memory or its data file is a
  * symbolic link, FC_E_CORRUPT, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_scrub_run(struct fc_replica *replica);
+enum fc_err fc_scrub_run(struct fc_replica *replica);
 
 /* The cause of such an error and its remedy, as part of a sentence. */
 const char *fc_scrub_error_text(enum fc_err err);
 
 /* The same pass, without the check, in short steps between which the replica is used as usual. */
 struct fc_scrub;
-FC_MUST_USE enum fc_err fc_scrub_create(struct fc_replica *replica, struct fc_scrub **scrub);
+enum fc_err fc_scrub_create(struct fc_replica *replica, struct fc_scrub **scrub);
 void fc_scrub_destroy(struct fc_scrub *scrub); /* abandons an unfinished pass; accepts NULL */
 
 enum fc_scrub_state {
@@ -34,7 +34,7 @@ enum fc_scrub_state {
 
 /* Copies about `bytes`, or does as much other work. The switch to the new file waits for readers,
  * so `long_reader` postpones it. After an error the pass can only be destroyed. */
-FC_MUST_USE enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader,
-                                      enum fc_scrub_state *state);
+enum fc_err fc_scrub_step(struct fc_scrub *scrub, size_t bytes, bool long_reader,
+                          enum fc_scrub_state *state);
 
 #endif

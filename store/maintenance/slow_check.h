@@ -12,13 +12,14 @@
 /* Checks the bucket at `*position`, which starts zeroed, and moves it to the next. Adds the bytes
  * that were read to `*bytes`. Returns FC_E_MISSING when all feeds are done, or the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_slow_check_step(struct fc_replica *replica, struct fc_entry_id *position,
-                                           uint64_t *bytes);
+enum fc_err fc_slow_check_step(struct fc_replica *replica, struct fc_entry_id *position,
+                               uint64_t *bytes);
 
 /* Checks what the steps leave out: the pages, records, arrival log and search index. Like
  * fc_replica_verify without `repair`, it needs one transaction. */
-FC_MUST_USE enum fc_err fc_replica_verify_besides_feeds(
-    struct fc_replica *replica, void (*found)(void *ctx, const struct fc_damage *damage),
-    void *ctx);
+enum fc_err fc_replica_verify_besides_feeds(struct fc_replica *replica,
+                                            void (*found)(void *ctx,
+                                                          const struct fc_damage *damage),
+                                            void *ctx);
 
 #endif

@@ -41,7 +41,7 @@ static inline void *fc_arena_alloc(struct fc_arena *arena, size_t size)
 char *fc_arena_copy(struct fc_arena *arena, struct fc_span text);
 
 /* Returns the reason why an allocation failed. */
-FC_MUST_USE static inline enum fc_err fc_arena_error(const struct fc_arena *arena)
+static inline enum fc_err fc_arena_error(const struct fc_arena *arena)
 {
     return arena->over_limit ? FC_E_BOUND : FC_E_NOMEM;
 }

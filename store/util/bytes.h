@@ -88,7 +88,7 @@ static inline void fc_buf_append(struct fc_buf *buf, const void *data, size_t le
 void fc_buf_format(struct fc_buf *buf, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* FC_OK or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_buf_check(const struct fc_buf *buf);
+enum fc_err fc_buf_check(const struct fc_buf *buf);
 static inline struct fc_span fc_buf_span(const struct fc_buf *buf)
 {
     return fc_span(buf->data, buf->len);
@@ -133,8 +133,8 @@ static inline uint64_t fc_get_be64(const uint8_t in[8])
 /* Lower-case hexadecimal. `out` holds 2 * len + 1 bytes. */
 void fc_hex(const uint8_t *data, size_t len, char *out);
 /* Reads exactly 2 * len digits; FC_E_FORMAT otherwise. */
-FC_MUST_USE enum fc_err fc_unhex(const char *text, uint8_t *out, size_t len);
-FC_MUST_USE bool fc_span_unhex(struct fc_span text, uint8_t *out, size_t len); /* false otherwise */
+enum fc_err fc_unhex(const char *text, uint8_t *out, size_t len);
+[[nodiscard]] bool fc_span_unhex(struct fc_span text, uint8_t *out, size_t len); /* false otherwise */
 /* The 64 digits of a hash or a key, given by pointer. They last until the enclosing block ends. */
 #define fc_hex_of(id) fc_hex_32((id)->b, (char[65]){0})
 static inline const char *fc_hex_32(const uint8_t bytes[32], char out[65])

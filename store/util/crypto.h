@@ -22,7 +22,7 @@ struct fc_box_key { /* Curve25519 secret key */
 };
 
 /* Call once before anything else; FC_E_IO when libsodium cannot start. */
-FC_MUST_USE enum fc_err fc_crypto_init(void);
+enum fc_err fc_crypto_init(void);
 
 /* BLAKE2b-256 with a personal string of at most 16 bytes, zero-padded ("fedcat.head.1"). */
 struct fc_hash fc_hash(const char *personal, struct fc_span bytes);
@@ -73,11 +73,11 @@ struct fc_key fc_box_key_public(const struct fc_box_key *secret);
 
 /* Seals bytes under a passphrase: Argon2id, then XSalsa20-Poly1305. `salt` and `nonce` must be
  * fresh. Costs about 0.1 s and 64 MiB. FC_E_NOMEM. Output is appended. */
-FC_MUST_USE enum fc_err fc_seal(struct fc_span passphrase, const uint8_t salt[16],
-                                const uint8_t nonce[24], struct fc_span plain, struct fc_buf *out);
+enum fc_err fc_seal(struct fc_span passphrase, const uint8_t salt[16],
+                    const uint8_t nonce[24], struct fc_span plain, struct fc_buf *out);
 /* FC_E_PASSPHRASE when it does not open; FC_E_FORMAT; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_unseal(struct fc_span passphrase, struct fc_span sealed,
-                                  struct fc_buf *out);
+enum fc_err fc_unseal(struct fc_span passphrase, struct fc_span sealed,
+                      struct fc_buf *out);
 /* Overwrites a secret, in a way the compiler keeps. */
 void fc_wipe(void *data, size_t len);
 

@@ -46,14 +46,12 @@
     X(PROTECTED, 36, "the entry holds a group's keys or a reading key")                            \
     X(EXCLUDED, 37, "belongs to a rival of the charter that this node has pinned")
 
-enum fc_err {
+enum [[nodiscard]] fc_err {
     FC_OK = 0,
 #define FC_ERR_ENUM(name, number, text) FC_E_##name = -(number),
     FC_ERR_TABLE(FC_ERR_ENUM)
 #undef FC_ERR_ENUM
 };
-
-#define FC_MUST_USE __attribute__((warn_unused_result))
 
 /* The text for a code; never NULL, also for a code that is not in the table. */
 const char *fc_err_text(enum fc_err err);

@@ -17,7 +17,7 @@ void *fc_hash_map_get(const struct fc_hash_map *map, struct fc_span key);
 
 /* Copies a key that is not in the map yet and its value, which may be empty. FC_E_NOMEM leaves the
  * map as it was. */
-FC_MUST_USE enum fc_err fc_hash_map_add(struct fc_hash_map *map, struct fc_span key,
-                                        const void *value, size_t value_bytes);
+enum fc_err fc_hash_map_add(struct fc_hash_map *map, struct fc_span key, const void *value,
+                            size_t value_bytes);
 
 #endif

@@ -27,11 +27,10 @@ void fc_hash_table_finish(struct fc_hash_table *table);
 void fc_hash_table_clear(struct fc_hash_table *table); /* keeps the memory */
 
 /* Copies `from` into `to`, which must be all zero. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_hash_table_copy(struct fc_hash_table *to,
-                                           const struct fc_hash_table *from);
+enum fc_err fc_hash_table_copy(struct fc_hash_table *to, const struct fc_hash_table *from);
 
 /* Reserves capacity for `more` entries. FC_E_NOMEM leaves the table as it was. */
-FC_MUST_USE enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more);
+enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more);
 
 /* Adds an entry, for which capacity must have been reserved. `value` is below UINT32_MAX. */
 void fc_hash_table_add(struct fc_hash_table *table, uint32_t hash, uint32_t value);

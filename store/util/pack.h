@@ -40,6 +40,6 @@ void fc_unpack_fail(struct fc_unpack *in, enum fc_err err);
 /* The rule for text by itself: UTF-8 as RFC 3629 has it, and no NUL. */
 bool fc_utf8_valid(struct fc_span text);
 /* FC_OK when no fault and everything was consumed; the fault, or FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_unpack_end(const struct fc_unpack *in);
+enum fc_err fc_unpack_end(const struct fc_unpack *in);
 
 #endif

@@ -27,7 +27,6 @@ void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_
 
 /* Sets `*text` to the input as UTF-8, without byte order mark and end markers. It points into
  * `bytes`, or for UTF-16 into the caller's buffer `converted`. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *converted,
-                                  struct fc_span *text);
+enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *converted, struct fc_span *text);
 
 #endif

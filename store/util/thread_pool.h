@@ -25,8 +25,8 @@ struct fc_thread_pool_plan {
 struct fc_thread_pool;
 
 /* Creates a pool with a copy of `plan`. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_thread_pool_create(const struct fc_thread_pool_plan *plan,
-                                              struct fc_thread_pool **pool);
+enum fc_err fc_thread_pool_create(const struct fc_thread_pool_plan *plan,
+                                  struct fc_thread_pool **pool);
 
 /* Waits for running jobs and frees the pool. The caller frees the jobs that it did not take.
  * Accepts NULL. */

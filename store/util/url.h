@@ -75,8 +75,7 @@ bool fc_url_query_add(char url[FC_URL_BYTES], const char *name, const char *valu
 
 /* Appends `text` with %XX decoded. Fails with FC_E_FORMAT for an invalid escape or a NUL, or with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_percent_decode(struct fc_span text, bool plus_is_space,
-                                          struct fc_buf *out);
+enum fc_err fc_percent_decode(struct fc_span text, bool plus_is_space, struct fc_buf *out);
 
 /* Appends `text` with all but unreserved characters escaped. */
 void fc_percent_encode(struct fc_span text, struct fc_buf *out);

@@ -14,6 +14,6 @@ struct fc_csv { /* reads; init with the whole text */
 };
 void fc_csv_init(struct fc_csv *csv, struct fc_span text);
 /* The next row. FC_E_MISSING at the end, FC_E_FORMAT (a quote out of place), FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_csv_next(struct fc_csv *csv);
+enum fc_err fc_csv_next(struct fc_csv *csv);
 
 #endif

@@ -14,8 +14,7 @@ void fc_search_suggest_reading(const struct fc_cli *cli, const struct fc_sentenc
 
 /* Writes the member `interpreted` as the API does, but with nothing to loosen. `language` is that
  * of the labels. Returns FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_search_sentence_json(struct fc_json *json,
-                                                const struct fc_sentence *sentence,
-                                                struct fc_span text, struct fc_span language);
+enum fc_err fc_search_sentence_json(struct fc_json *json, const struct fc_sentence *sentence,
+                                    struct fc_span text, struct fc_span language);
 
 #endif

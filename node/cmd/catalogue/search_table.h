@@ -11,7 +11,7 @@ struct fc_search_line {
 };
 
 /* Prints the table and its footnotes. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_search_print_table(const struct fc_cli *cli,
-                                              const struct fc_search_line *lines, uint32_t count);
+enum fc_err fc_search_print_table(const struct fc_cli *cli, const struct fc_search_line *lines,
+                                  uint32_t count);
 
 #endif

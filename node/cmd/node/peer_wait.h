@@ -13,10 +13,10 @@ struct fc_peer_wait {
 
 /* If `connected` is true, waits until at least one peer is connected. Otherwise waits until none
  * is, as happens when the peers learn that this node is retired. */
-FC_MUST_USE enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connected);
+enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connected);
 
 /* Waits until some peer has everything that this node has. To find out, the node repeatedly
  * compares its replica with a peer's. Only comparisons that begin after this call count. */
-FC_MUST_USE enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait);
+enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait);
 
 #endif

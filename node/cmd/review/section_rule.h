@@ -18,7 +18,7 @@ enum fc_exit fc_section_rule_write(struct fc_cli *cli, const struct fc_ledger *l
 
 /* Stores the data on this node alone, so that the proposal can be shown there. Returns the client's
  * errors. */
-FC_MUST_USE enum fc_err fc_section_rule_keep_data(struct fc_client *client, struct fc_span data);
+enum fc_err fc_section_rule_keep_data(struct fc_client *client, struct fc_span data);
 
 /* Also publishes the data in the operator's feed, where the other governors' nodes find it. Prints
  * its errors. */

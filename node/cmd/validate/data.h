@@ -24,9 +24,9 @@ struct fc_validate_read_options {
 
 /* Adds a unit's statements, including those in JWTs. Returns FC_E_NOMEM, or FC_E_FORMAT with the
  * reason in `error`, after which the graph is of no use. */
-FC_MUST_USE enum fc_err fc_validate_data_add(struct fc_validate_data *data,
-                                             const struct fc_validate_read_options *reading,
-                                             const struct fc_validate_unit *unit);
+enum fc_err fc_validate_data_add(struct fc_validate_data *data,
+                                 const struct fc_validate_read_options *reading,
+                                 const struct fc_validate_unit *unit);
 
 /* Adds an error from fc_validate_data_add to the outcome. Returns true if `err` is FC_OK. */
 bool fc_validate_data_check(const struct fc_validate_data *data, enum fc_err err,
@@ -39,11 +39,10 @@ void fc_validate_data_add_notices(const struct fc_validate_data *data,
 /* Fills `entry` with the IRI, title and class of a node, for the heading in the report. The graph
  * must be sorted. The class is abbreviated with the prefixes in `names` and stored in `class_name`.
  * The entry's strings point into the graph and into that buffer. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_validate_data_describe_entry(const struct fc_validate_data *data,
-                                                        fc_rdf_id node,
-                                                        const struct fc_short_names *names,
-                                                        struct fc_buf *class_name,
-                                                        struct fc_validate_entry *entry);
+enum fc_err fc_validate_data_describe_entry(const struct fc_validate_data *data, fc_rdf_id node,
+                                            const struct fc_short_names *names,
+                                            struct fc_buf *class_name,
+                                            struct fc_validate_entry *entry);
 void fc_validate_data_finish(struct fc_validate_data *data);
 
 /* Adds a finding for each departure of a unit's credentials from the W3C data model. */

@@ -18,8 +18,8 @@ struct fc_validate_frequent {
 };
 
 /* Counts one finding. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_validate_frequent_add(struct fc_validate_frequent *frequent,
-                                                 const struct fc_violation *violation);
+enum fc_err fc_validate_frequent_add(struct fc_validate_frequent *frequent,
+                                     const struct fc_violation *violation);
 
 /* Appends a line for each of the most frequent kinds. Nothing can be added afterwards. */
 void fc_validate_frequent_put(struct fc_validate_frequent *frequent, struct fc_buf *out);

@@ -28,12 +28,11 @@ struct fc_validate_inputs {
 
 /* Calls `each` for every unit in a file or folder; "-" is standard input. Returns FC_E_NOMEM or a
  * callback's error. */
-FC_MUST_USE enum fc_err fc_validate_inputs_read(struct fc_validate_inputs *inputs,
-                                                const char *path);
+enum fc_err fc_validate_inputs_read(struct fc_validate_inputs *inputs, const char *path);
 
 /* Calls `each` for every JSON document or JWT in a file, divided as `publish` would divide it.
  * Returns FC_E_NOMEM or a callback's error. */
-FC_MUST_USE enum fc_err fc_validate_inputs_split(struct fc_validate_inputs *inputs,
-                                                 const struct fc_validate_unit *file);
+enum fc_err fc_validate_inputs_split(struct fc_validate_inputs *inputs,
+                                     const struct fc_validate_unit *file);
 
 #endif

@@ -18,8 +18,7 @@ struct fc_validate_owners {
  * nothing refers to.
  *
  * The graph must be sorted. Fails only with FC_E_NOMEM. The caller finishes `out` in any case. */
-FC_MUST_USE enum fc_err fc_validate_owners_find(const struct fc_rdf *rdf,
-                                                struct fc_validate_owners *out);
+enum fc_err fc_validate_owners_find(const struct fc_rdf *rdf, struct fc_validate_owners *out);
 
 void fc_validate_owners_finish(struct fc_validate_owners *owners);
 

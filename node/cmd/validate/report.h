@@ -41,8 +41,8 @@ void fc_validate_report_finding(void *report, const struct fc_validate_finding *
 
 /* Prints the findings and notices of one unit of input, adds them to the totals, and frees the
  * outcome's contents. Returns the report's first failure, which is FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_validate_report_add_outcome(struct fc_validate_report *report,
-                                                       struct fc_validate_outcome *outcome);
+enum fc_err fc_validate_report_add_outcome(struct fc_validate_report *report,
+                                           struct fc_validate_outcome *outcome);
 
 /* Prints the end, and returns the command's exit status. */
 enum fc_exit fc_validate_report_end(struct fc_validate_report *report, uint64_t files);

@@ -20,9 +20,9 @@ struct fc_bundle {
 /* Whether the bytes are a bundle at all, rather than a record. */
 bool fc_bundle_is(struct fc_span bytes);
 /* Spans point into `bytes`. FC_E_FORMAT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_bundle_parse(struct fc_span bytes, struct fc_bundle *out);
+enum fc_err fc_bundle_parse(struct fc_span bytes, struct fc_bundle *out);
 void fc_bundle_finish(struct fc_bundle *bundle);
-FC_MUST_USE enum fc_err fc_bundle_write(const struct fc_bundle *bundle, struct fc_buf *out);
+enum fc_err fc_bundle_write(const struct fc_bundle *bundle, struct fc_buf *out);
 /* On standard output: whose it is, its version, every operation, who signed; as JSON with --json.
  */
 enum fc_exit fc_bundle_print(struct fc_cli *cli, const char *path, const struct fc_bundle *bundle);

@@ -70,7 +70,7 @@ int fc_cli_main(int argc, char **argv, const struct fc_command_entry *commands);
 
 /* Parses the command's own and the common options (--home, --json, --quiet, --passphrase-file).
  * Usage faults and --help end the process, as argp does. FC_EXIT_OK, else the status to return. */
-FC_MUST_USE enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input);
+[[nodiscard]] enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input);
 
 /* For a command's `check`: exits with a usage error that lists `words` (NULL-terminated) unless
  * `word` is one of them. `word` is NULL if the subcommand is missing. */
@@ -110,18 +110,18 @@ const char *fc_cli_plain(const struct fc_cli *cli);
  * terminal, else one line. */
 enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json);
 /* The same, always on one line, for lists. It reports nothing: FC_E_NOMEM, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_cli_print_json_line(struct fc_json *json);
+enum fc_err fc_cli_print_json_line(struct fc_json *json);
 /* Both report what is wrong with fedcat.yaml and set cli->status; the first one loads it. */
 struct fc_config;
-FC_MUST_USE enum fc_err fc_cli_config(struct fc_cli *cli, struct fc_config **config);
+enum fc_err fc_cli_config(struct fc_cli *cli, struct fc_config **config);
 enum fc_exit fc_cli_config_fail(struct fc_cli *cli, enum fc_err err, const char *fault);
 
 /* 64 hexadecimal digits. FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_cli_hash(const char *text, struct fc_hash *hash);
-FC_MUST_USE enum fc_err fc_cli_key(const char *text, struct fc_key *key);
+enum fc_err fc_cli_hash(const char *text, struct fc_hash *hash);
+enum fc_err fc_cli_key(const char *text, struct fc_key *key);
 /* Where a key in the node's keys/ lies (fc_home_key_path); on the heap. Says what is wrong. */
-FC_MUST_USE enum fc_exit fc_cli_key_path(struct fc_cli *cli, const char *kind, const char *name,
-                                         char **path);
+[[nodiscard]] enum fc_exit fc_cli_key_path(struct fc_cli *cli, const char *kind, const char *name,
+                                           char **path);
 
 /* A line on standard error that counts up, once two seconds have passed and only on a terminal. */
 struct fc_progress {

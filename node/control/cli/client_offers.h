@@ -17,9 +17,7 @@ bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us);
 enum { FC_AWAIT_READ_US = 500 * 1000, FC_AWAIT_LABELS_US = 5 * 1000 * 1000 };
 
 /* Fetches an offer's supplement and attestations, replacing the contents of `out`. */
-FC_MUST_USE enum fc_err fc_client_extras(struct fc_client *client,
-                                         const struct fc_hash *participant,
-                                         const struct fc_hash *key_hash,
-                                         struct fc_offer_extras *out);
+enum fc_err fc_client_extras(struct fc_client *client, const struct fc_hash *participant,
+                             const struct fc_hash *key_hash, struct fc_offer_extras *out);
 
 #endif

@@ -8,7 +8,7 @@
 
 /* With `confirms`, the operator's confirmation opens the gate first. A node of release 0.5 or
  * earlier has no gate, and answers FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_client_signing(struct fc_client *client, bool confirms,
-                                          struct fc_signing_report *out);
+enum fc_err fc_client_signing(struct fc_client *client, bool confirms,
+                              struct fc_signing_report *out);
 
 #endif

@@ -12,6 +12,6 @@ struct fc_history_item {
 };
 
 /* Reads the next item. Fails if the response or the head is malformed. */
-FC_MUST_USE enum fc_err fc_history_item_read(struct fc_unpack *in, struct fc_history_item *item);
+enum fc_err fc_history_item_read(struct fc_unpack *in, struct fc_history_item *item);
 
 #endif

@@ -16,7 +16,7 @@ enum fc_exit fc_mistyped_option_refuse(const struct fc_cli *cli, const char *arg
                                        const char *expected);
 
 /* Refuses the first of these paths that does not exist and looks like an option. */
-FC_MUST_USE enum fc_exit fc_mistyped_option_check_paths(const struct fc_cli *cli,
-                                                        char *const *paths, int count);
+[[nodiscard]] enum fc_exit fc_mistyped_option_check_paths(const struct fc_cli *cli,
+                                                          char *const *paths, int count);
 
 #endif

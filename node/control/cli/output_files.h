@@ -10,14 +10,14 @@
 
 /* Writes a whole file. Records that are in `ledger`, which may be NULL, need no copy. Control
  * characters are filtered out on a terminal. */
-FC_MUST_USE enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *ledger,
-                                        const char *path, struct fc_span bytes, unsigned mode);
+enum fc_err fc_output_write(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                            const char *path, struct fc_span bytes, unsigned mode);
 
 /* The same for a stream. End it with fc_output_file_close. */
-FC_MUST_USE enum fc_err fc_output_open(const struct fc_cli *cli, const char *path, unsigned mode,
-                                       struct fc_output_file *file);
+enum fc_err fc_output_open(const struct fc_cli *cli, const char *path, unsigned mode,
+                           struct fc_output_file *file);
 
 /* Removes a file that an earlier run may have written. */
-FC_MUST_USE enum fc_err fc_output_remove(const struct fc_cli *cli, const char *path);
+enum fc_err fc_output_remove(const struct fc_cli *cli, const char *path);
 
 #endif

@@ -12,16 +12,14 @@ struct fc_holder_request {
     struct fc_hash *holder; /* receives the member that the row is about, or zero */
 };
 
-FC_MUST_USE enum fc_err fc_client_row_holders(struct fc_client *client,
-                                              const struct fc_holder_request *requests,
-                                              size_t count);
+enum fc_err fc_client_row_holders(struct fc_client *client,
+                                  const struct fc_holder_request *requests, size_t count);
 
 /* See fc_offers_linked_digest. */
-FC_MUST_USE enum fc_err fc_client_linked_digest(struct fc_client *client,
-                                                const struct fc_hash *participant, const char *key,
-                                                struct fc_hash *out);
+enum fc_err fc_client_linked_digest(struct fc_client *client, const struct fc_hash *participant,
+                                    const char *key, struct fc_hash *out);
 
 /* Fetches the mirrors that count now. Finish `out` even after a failure. */
-FC_MUST_USE enum fc_err fc_client_mirrors(struct fc_client *client, struct fc_mirrors *out);
+enum fc_err fc_client_mirrors(struct fc_client *client, struct fc_mirrors *out);
 
 #endif

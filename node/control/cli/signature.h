@@ -10,8 +10,8 @@
  * read, which is told. For fc_roots_destroy. */
 struct fc_roots *fc_signature_roots(struct fc_cli *cli);
 /* fc_credential_check by the wall clock. FC_E_NOMEM, errors of the calls to the node. */
-FC_MUST_USE enum fc_err fc_signature_check(struct fc_client *client, struct fc_span content,
-                                           const struct fc_roots *roots, struct fc_credential *out);
+enum fc_err fc_signature_check(struct fc_client *client, struct fc_span content,
+                               const struct fc_roots *roots, struct fc_credential *out);
 /* fc_signature_check_held (node/control/rpc/signature.h) is for who has the replica at hand. */
 /* Signed by whom it says, in force now, and not taken back. */
 bool fc_signature_is_valid(const struct fc_credential *credential);

@@ -7,12 +7,11 @@
 
 /* Prints an entry's verdict and violations. Prints nothing if no rules are in force, or if the node
  * is of an earlier release. */
-FC_MUST_USE enum fc_err fc_verdict_print_entry(struct fc_client *client,
-                                               const struct fc_message_entry *entry);
+enum fc_err fc_verdict_print_entry(struct fc_client *client, const struct fc_message_entry *entry);
 
 /* Adds the same information to an open JSON object, as "conforms" and "validation". */
-FC_MUST_USE enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client,
-                                              const struct fc_message_entry *entry);
+enum fc_err fc_verdict_entry_json(struct fc_json *json, struct fc_client *client,
+                                  const struct fc_message_entry *entry);
 
 /* Prints the "validation" lines of `fedcat status`, unless no rules are in force. */
 void fc_verdict_print_status(const struct fc_verdict_counts *counts, bool running);

@@ -21,7 +21,7 @@ void fc_conditions_collect(const struct fc_condition_inputs *inputs, struct fc_c
 
 /* Like fc_conditions_collect, but gets the status from the service. Returns the errors of
  * FC_VERB_HEALTH. */
-FC_MUST_USE enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms,
-                                                 struct fc_conditions *out);
+enum fc_err fc_conditions_of_service(struct fc_service *service, uint64_t now_ms,
+                                     struct fc_conditions *out);
 
 #endif

@@ -17,19 +17,19 @@ struct fc_condition_check {
 };
 
 /* node_checks.c */
-FC_MUST_USE enum fc_err fc_conditions_check_network(const struct fc_condition_check *check);
-FC_MUST_USE enum fc_err fc_conditions_check_mirror(const struct fc_condition_check *check);
-FC_MUST_USE enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check);
-FC_MUST_USE enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_network(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_mirror(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *check);
 
 /* governance_checks.c */
-FC_MUST_USE enum fc_err fc_conditions_check_membership(const struct fc_condition_check *check);
-FC_MUST_USE enum fc_err fc_conditions_check_findings(const struct fc_condition_check *check);
-FC_MUST_USE enum fc_err fc_conditions_check_decisions(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_membership(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_findings(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_decisions(const struct fc_condition_check *check);
 
 /* publishing_checks.c */
-FC_MUST_USE enum fc_err fc_conditions_check_keys(const struct fc_condition_check *check);
-FC_MUST_USE enum fc_err fc_conditions_check_groups(const struct fc_condition_check *check);
-FC_MUST_USE enum fc_err fc_conditions_check_sources(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_keys(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_groups(const struct fc_condition_check *check);
+enum fc_err fc_conditions_check_sources(const struct fc_condition_check *check);
 
 #endif

@@ -107,8 +107,8 @@ void fc_classifier_finish(struct fc_classifier *classifier);
 
 /* Classifies `held`, a record stored in the classifier's ledger. Returns FC_E_ARG if that type of
  * record is not a decision, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_decision_classify(struct fc_classifier *classifier,
-                                             const struct fc_held *held, struct fc_decision *out);
+enum fc_err fc_decision_classify(struct fc_classifier *classifier, const struct fc_held *held,
+                                 struct fc_decision *out);
 
 /* Marks a takedown as superseded if it came with a block that has been lifted. This is a step of
  * its own because it needs the entry's `key` (decision_details.h), which the ledger lacks. */

@@ -23,8 +23,7 @@ struct fc_decision_details {
 /* Reads the details of `held`, a record in the ledger. `replica` must be the node's public replica,
  * not one with decrypted restricted offers. `out->key` points into `key_buf`. Returns the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_decision_details_read(struct fc_replica *replica,
-                                                 const struct fc_held *held, struct fc_buf *key_buf,
-                                                 struct fc_decision_details *out);
+enum fc_err fc_decision_details_read(struct fc_replica *replica, const struct fc_held *held,
+                                     struct fc_buf *key_buf, struct fc_decision_details *out);
 
 #endif

@@ -33,8 +33,8 @@ struct fc_finding {
 typedef void fc_finding_visitor(void *ctx, const struct fc_finding *finding);
 
 /* Calls `visit` for each finding. `home` may be NULL. Returns the store's errors, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *replica,
-                                         uint64_t now_ms, fc_finding_visitor *visit, void *ctx);
+enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *replica,
+                             uint64_t now_ms, fc_finding_visitor *visit, void *ctx);
 
 /* Appends the gauge fedcat_governance_warnings. */
 void fc_findings_metrics(const struct fc_home *home, struct fc_replica *replica, uint64_t now_ms,

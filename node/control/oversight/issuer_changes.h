@@ -25,9 +25,9 @@ typedef enum fc_err fc_section_fetch(void *ctx, const struct fc_hash *manifest, 
 
 /* Finds what `rule`, a rule that sets the list of issuers, changes. The changes are unknown if
  * either list cannot be fetched or is malformed. Returns FC_E_NOMEM. Finish `out` even then. */
-FC_MUST_USE enum fc_err fc_issuer_changes_read(const struct fc_ledger *ledger,
-                                               const struct fc_held *rule, fc_section_fetch *fetch,
-                                               void *ctx, struct fc_issuer_changes *out);
+enum fc_err fc_issuer_changes_read(const struct fc_ledger *ledger, const struct fc_held *rule,
+                                   fc_section_fetch *fetch, void *ctx,
+                                   struct fc_issuer_changes *out);
 
 void fc_issuer_changes_finish(struct fc_issuer_changes *changes);
 

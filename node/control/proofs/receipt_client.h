@@ -30,6 +30,6 @@ struct fc_receipt_query {
 /* Asks each source in turn, blocking meanwhile. If any receipt verifies, appends the proof with
  * those receipts to `out`. A source's failure is recorded in that source and is not returned.
  * Returns the errors of fc_proof_check for the given proof, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *out);
+enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *out);
 
 #endif

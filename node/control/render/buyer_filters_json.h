@@ -8,8 +8,7 @@
 
 /* Writes the members "not_understood" and "passes" into an open object, unless they would be empty.
  * Returns FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_buyer_filters_json(struct fc_json *json,
-                                              const struct fc_description *about,
-                                              enum fc_status status, uint64_t now_ms);
+enum fc_err fc_buyer_filters_json(struct fc_json *json, const struct fc_description *about,
+                                  enum fc_status status, uint64_t now_ms);
 
 #endif

@@ -47,10 +47,9 @@ struct fc_files {
 
 /* Calls `each` for the files from `files->at` on. The file is valid during the callback; if it has
  * no licence of its own, it gets the dataset's. Returns FC_E_NOMEM or an error of `read`. */
-FC_MUST_USE enum fc_err fc_files_list(struct fc_files *files,
-                                      void (*each)(void *ctx,
-                                                   const struct fc_desc_distribution *file),
-                                      void *ctx);
+enum fc_err fc_files_list(struct fc_files *files,
+                          void (*each)(void *ctx, const struct fc_desc_distribution *file),
+                          void *ctx);
 
 /* The context of fc_files_read_stored. */
 struct fc_files_feed {

@@ -9,14 +9,13 @@
 
 /* Writes the description in `files->about` as a JSON object named `key`. It includes the dataset's
  * files from `files->at` on, up to `files->limit`. */
-FC_MUST_USE enum fc_err fc_description_json(struct fc_json *json, const char *key,
-                                            struct fc_files *files);
+enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc_files *files);
 
 /* Writes only the members "files", "files_next" and "missing_parts" into an open object. */
-FC_MUST_USE enum fc_err fc_description_files_json(struct fc_json *json, struct fc_files *files);
+enum fc_err fc_description_files_json(struct fc_json *json, struct fc_files *files);
 
 /* Prints the lines of `get --about` for licences, time covered, files and the citation. */
-FC_MUST_USE enum fc_err fc_description_print(struct fc_files *files, FILE *out);
+enum fc_err fc_description_print(struct fc_files *files, FILE *out);
 
 /* How many files fc_description_print_urls printed, and how many it skipped for each reason. */
 struct fc_url_counts {
@@ -24,7 +23,7 @@ struct fc_url_counts {
 };
 
 /* Prints the URL of each file, one per line, without services and withdrawn files. */
-FC_MUST_USE enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out,
-                                                  struct fc_url_counts *counts);
+enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out,
+                                      struct fc_url_counts *counts);
 
 #endif

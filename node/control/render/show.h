@@ -68,9 +68,9 @@ void fc_show_document_json(struct fc_json *json, const char *key, const struct f
 bool fc_show_describe(const struct fc_files *files, struct fc_document *out);
 /* Writes the summary as "about", and the whole description as "description", into an open object;
  * both are null if `document` is. Returns the errors of fc_files_list. */
-FC_MUST_USE enum fc_err fc_show_description_json(struct fc_json *json,
-                                                 const struct fc_document *document,
-                                                 struct fc_files files);
+enum fc_err fc_show_description_json(struct fc_json *json,
+                                     const struct fc_document *document,
+                                     struct fc_files files);
 /* The summary in lines. */
 void fc_show_summary(const struct fc_document *document, uint64_t now_ms, FILE *out);
 /* In one line: kind, name, provider, country. */

@@ -38,8 +38,7 @@ struct fc_part_plan {
 
 /* Plans the operation in `target`, which fc_rewrite_look_up has filled in. `plan` must be zeroed.
  * Returns the errors of fc_write_decide. */
-FC_MUST_USE enum fc_err fc_part_plan_make(struct fc_group_rewrite *rewrite,
-                                          const struct fc_rewrite_target *target,
-                                          struct fc_part_plan *plan);
+enum fc_err fc_part_plan_make(struct fc_group_rewrite *rewrite,
+                              const struct fc_rewrite_target *target, struct fc_part_plan *plan);
 
 #endif

@@ -7,11 +7,10 @@
 
 /* Refuses exchange rates and status lists that are older than the public entry which they would
  * replace. */
-FC_MUST_USE enum fc_err fc_rewrite_check_order(const struct fc_group_rewrite *rewrite,
-                                               const struct fc_rewrite_target *target);
+enum fc_err fc_rewrite_check_order(const struct fc_group_rewrite *rewrite,
+                                   const struct fc_rewrite_target *target);
 
 /* Refuses a document that is to be public, if it has a label that lists a restricted offer. */
-FC_MUST_USE enum fc_err fc_rewrite_check_labels(struct fc_group_rewrite *rewrite,
-                                                struct fc_span document);
+enum fc_err fc_rewrite_check_labels(struct fc_group_rewrite *rewrite, struct fc_span document);
 
 #endif

@@ -60,9 +60,8 @@ bool fc_group_error_is_fatal(enum fc_err err);
 
 /* Opens the participant's group index, if it has one. Fails only with fatal errors; any other
  * failure is left in `index_err`. The caller finishes `out` in any case. */
-FC_MUST_USE enum fc_err fc_group_owner_open(const struct fc_group_context *context,
-                                            const struct fc_hash *participant,
-                                            struct fc_group_owner *out);
+enum fc_err fc_group_owner_open(const struct fc_group_context *context,
+                                const struct fc_hash *participant, struct fc_group_owner *out);
 void fc_group_owner_finish(struct fc_group_owner *owner);
 
 /* Formats an error message for the requester into `owner->context.text`, and returns `err`. */
@@ -71,15 +70,15 @@ __attribute__((format(printf, 3, 4))) enum fc_err fc_group_owner_fail(
 
 /* Returns FC_OK if the index is open or there is none. Otherwise returns FC_E_AGAIN or FC_E_DENIED,
  * with a message in the context. */
-FC_MUST_USE enum fc_err fc_group_owner_check_index(const struct fc_group_owner *owner);
+enum fc_err fc_group_owner_check_index(const struct fc_group_owner *owner);
 
 /* Loads the published reading key into `key`, if it is in the home. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner);
+enum fc_err fc_group_owner_find_key(struct fc_group_owner *owner);
 
 /* Reads the entry with this key hash, leaving its key and media type empty. Returns FC_E_MISSING if
  * there is none. */
-FC_MUST_USE enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner,
-                                             const struct fc_hash *key_hash, struct fc_entry *out);
+enum fc_err fc_group_owner_entry(const struct fc_group_owner *owner, const struct fc_hash *key_hash,
+                                 struct fc_entry *out);
 
 /* Returns the key hash of a group's entry. The index must be open. */
 struct fc_hash fc_group_owner_group_hash(const struct fc_group_owner *owner, const char *name);
@@ -91,24 +90,21 @@ struct fc_restricted_id fc_group_owner_offer_id(const struct fc_group_owner *own
 /* Decrypts the group with this key hash. Sets `*is_stale` if it was encrypted with a reading key
  * that has been replaced. Returns FC_E_MISSING if there is no such entry, FC_E_AGAIN if its
  * document has not arrived, FC_E_WITHHELD, or an error of fc_restricted_group_recover. */
-FC_MUST_USE enum fc_err fc_group_owner_load(struct fc_group_owner *owner,
-                                            const struct fc_hash *key_hash,
-                                            struct fc_restricted_group *out, bool *is_stale);
+enum fc_err fc_group_owner_load(struct fc_group_owner *owner, const struct fc_hash *key_hash,
+                                struct fc_restricted_group *out, bool *is_stale);
 
 /* Like fc_group_owner_load, but by name, and with an error message in the context. Returns FC_E_ARG
  * if there is no such group. */
-FC_MUST_USE enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
-                                                  struct fc_restricted_group *out, bool *is_stale);
+enum fc_err fc_group_owner_load_named(struct fc_group_owner *owner, const char *name,
+                                      struct fc_restricted_group *out, bool *is_stale);
 
 /* Makes fc_group_owner_open_offer try this group's keys before it opens other groups. */
-FC_MUST_USE enum fc_err fc_group_owner_add_to_keyring(struct fc_group_owner *owner,
-                                                      const struct fc_restricted_group *group);
+enum fc_err fc_group_owner_add_to_keyring(struct fc_group_owner *owner,
+                                          const struct fc_restricted_group *group);
 
 /* Decrypts the offer whose encrypted entry has this key hash. `*group` is its group's name, valid
  * until the owner is finished. Returns the same errors as fc_group_owner_load. */
-FC_MUST_USE enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner,
-                                                  const struct fc_hash *key_hash,
-                                                  struct fc_restricted_opened *out,
-                                                  const char **group);
+enum fc_err fc_group_owner_open_offer(struct fc_group_owner *owner, const struct fc_hash *key_hash,
+                                      struct fc_restricted_opened *out, const char **group);
 
 #endif

@@ -38,14 +38,12 @@ const char *fc_reader_state_name(enum fc_reader_state state);
 
 /* Reads a participant's published reading key. Returns FC_E_MISSING if it has none, FC_E_AGAIN if
  * the document has not arrived, FC_E_FORMAT, FC_E_WITHHELD or the store's errors. */
-FC_MUST_USE enum fc_err fc_roster_published_key(struct fc_replica *replica,
-                                                const struct fc_hash *participant,
-                                                struct fc_key *key);
+enum fc_err fc_roster_published_key(struct fc_replica *replica, const struct fc_hash *participant,
+                                    struct fc_key *key);
 
 /* A hash that changes whenever the result of fc_roster_find may have changed for anybody. */
-FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica,
-                                              const struct fc_home *home, struct fc_board *board,
-                                              uint64_t now_ms, struct fc_hash *out);
+enum fc_err fc_roster_fingerprint(struct fc_replica *replica, const struct fc_home *home,
+                                  struct fc_board *board, uint64_t now_ms, struct fc_hash *out);
 
 /* A cache that reads each participant's key at most once. Set the first four members and zero the
  * rest. It is valid until the replica changes. */
@@ -65,18 +63,17 @@ void fc_roster_finish(struct fc_roster *roster);
  *
  * In a named group, a member with imposed keys is FC_READER_UNCONFIRMED until the provider confirms
  * them. The exception is a member whose reading key is still the one that the group lists. */
-FC_MUST_USE enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provider,
-                                       const struct fc_restricted_group *group,
-                                       const struct fc_hash *participant,
-                                       enum fc_reader_state *state, struct fc_key *key);
+enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provider,
+                           const struct fc_restricted_group *group,
+                           const struct fc_hash *participant, enum fc_reader_state *state,
+                           struct fc_key *key);
 
 /* Records that the provider accepts this reading key of the participant, and all keys imposed on it
  * so far. Sets `*had_imposed` if there are any. Returns an error of the store or of writing files.
  */
-FC_MUST_USE enum fc_err fc_roster_confirm(const struct fc_roster *roster,
-                                          const struct fc_hash *provider,
-                                          const struct fc_hash *participant,
-                                          const struct fc_key *reading_key, bool *had_imposed);
+enum fc_err fc_roster_confirm(const struct fc_roster *roster, const struct fc_hash *provider,
+                              const struct fc_hash *participant, const struct fc_key *reading_key,
+                              bool *had_imposed);
 
 /* Returns what a group lists in place of an awaited member's reading key. `expected` is the key
  * that the member had, or zero. Nobody has a secret key for the result. It is stored in the feed,
@@ -92,9 +89,8 @@ enum fc_roster_change {
 
 /* Sets each member's reading key to its current one, or to zero if the member cannot read. For the
  * built-in group, also rebuilds the list of members. */
-FC_MUST_USE enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *provider,
-                                         struct fc_restricted_group *group,
-                                         enum fc_roster_change *change);
+enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *provider,
+                             struct fc_restricted_group *group, enum fc_roster_change *change);
 
 /* The member with this id, or NULL. Members are sorted by id. */
 struct fc_restricted_member *fc_roster_find_group_member(const struct fc_restricted_group *group,

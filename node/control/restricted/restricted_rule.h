@@ -25,6 +25,6 @@ struct fc_group_context;
 
 /* Returns FC_E_DENIED, with a message in `context`, if the rules in force forbid restricted offers.
  * May also return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context);
+enum fc_err fc_restricted_check_allowed(const struct fc_group_context *context);
 
 #endif

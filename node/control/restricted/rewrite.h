@@ -67,66 +67,63 @@ struct fc_rewrite_target {
 
 /* Fills in the members from `is_public` on (target.c). The caller finishes `opened` in any case.
  * Returns FC_E_AGAIN, with a message, if the offer has not arrived yet, or the store's errors. */
-FC_MUST_USE enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite,
-                                           struct fc_rewrite_target *target);
+enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite, struct fc_rewrite_target *target);
 
 /* The operations of the delta (delta_ops.c). All return FC_OK or FC_E_NOMEM. */
 
 /* Adds an operation of the request as it is; `content` may be NULL. */
-FC_MUST_USE enum fc_err fc_rewrite_add_op(struct fc_group_rewrite *rewrite, const struct fc_op *op,
-                                          const struct fc_content *content);
+enum fc_err fc_rewrite_add_op(struct fc_group_rewrite *rewrite, const struct fc_op *op,
+                              const struct fc_content *content);
 
 /* Adds a put. Takes ownership of `document`, even on failure. */
-FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
-                                       const char *media_type, struct fc_buf *document);
+enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
+                           const char *media_type, struct fc_buf *document);
 
 /* Replaces `*bytes` with a copy that lasts as long as the batch. */
-FC_MUST_USE enum fc_err fc_rewrite_copy_into_batch(struct fc_group_rewrite *rewrite,
-                                                   struct fc_span *bytes);
+enum fc_err fc_rewrite_copy_into_batch(struct fc_group_rewrite *rewrite, struct fc_span *bytes);
 /* Adds a deletion. Copies `key`. */
-FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
+enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
 
 /* Groups (group_updates.c). */
 
 /* Makes sure that the owner has a published reading key in the home, generating one if needed. */
-FC_MUST_USE enum fc_err fc_rewrite_ensure_reading_key(struct fc_group_rewrite *rewrite);
+enum fc_err fc_rewrite_ensure_reading_key(struct fc_group_rewrite *rewrite);
 
 /* Publishes the reading key in `owner.key` with this delta. */
-FC_MUST_USE enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite);
+enum fc_err fc_rewrite_publish_key(struct fc_group_rewrite *rewrite);
 
 /* Gets the draft of an existing group, with its members checked against the roster. The built-in
  * group is created when first used. The rewrite owns the draft. */
-FC_MUST_USE enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *name,
-                                             struct fc_group_draft **out);
+enum fc_err fc_rewrite_use_group(struct fc_group_rewrite *rewrite, const char *name,
+                                 struct fc_group_draft **out);
 
 /* Creates the draft of a new group without members. */
-FC_MUST_USE enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *name,
-                                             struct fc_group_draft **out);
+enum fc_err fc_rewrite_new_group(struct fc_group_rewrite *rewrite, const char *name,
+                                 struct fc_group_draft **out);
 
 /* Gives the group a new key, once per delta. */
-FC_MUST_USE enum fc_err fc_rewrite_rotate_key(struct fc_group_draft *draft);
+enum fc_err fc_rewrite_rotate_key(struct fc_group_draft *draft);
 
 /* Adds a draft for each group that has none and whose readers have changed. Groups that do not fit
  * into this delta are left for a later one. */
-FC_MUST_USE enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite);
+enum fc_err fc_rewrite_refresh_groups(struct fc_group_rewrite *rewrite);
 
 /* Adds the entries of changed groups and of the index to the delta. */
-FC_MUST_USE enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite);
+enum fc_err fc_rewrite_write_groups(struct fc_group_rewrite *rewrite);
 
 /* Which group keys offers still use (key_use.c). */
 
 /* Drops the older keys that no offer uses from the changed drafts. */
-FC_MUST_USE enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite);
+enum fc_err fc_rewrite_drop_unused_keys(struct fc_group_rewrite *rewrite);
 
 /* Sets `*has_offers` if an offer uses one of the group's keys, or if that cannot be ruled out. */
-FC_MUST_USE enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rewrite,
-                                                    const struct fc_restricted_group *group,
-                                                    bool *has_offers);
+enum fc_err fc_rewrite_group_has_offers(struct fc_group_rewrite *rewrite,
+                                        const struct fc_restricted_group *group, bool *has_offers);
 
 /* Carries out an action other than FC_GROUP_PUBLISH (group_actions.c). */
-FC_MUST_USE enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite);
+enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite);
 
 /* Rewrites the request's operations (offers.c). */
-FC_MUST_USE enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite);
+enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite);
 
 #endif

@@ -51,14 +51,14 @@ void fc_encrypted_batch_abandon(const struct fc_encrypted_batch *batch, const st
  *
  * Returns the store's errors or, with a message in `context`, FC_E_ARG, FC_E_DENIED,
  * FC_E_PROTECTED, FC_E_BOUND, or FC_E_AGAIN while the feed's documents are still arriving. */
-FC_MUST_USE enum fc_err fc_write_decide(const struct fc_group_context *context,
-                                        const struct fc_publish_request *request,
-                                        struct fc_encrypted_batch *out);
+enum fc_err fc_write_decide(const struct fc_group_context *context,
+                            const struct fc_publish_request *request,
+                            struct fc_encrypted_batch *out);
 
 /* Finds the encrypted entry of a restricted offer by the hash of its real key. The entry gets the
  * offer's own status, and its spans are empty. Returns FC_E_MISSING if there is none. */
-FC_MUST_USE enum fc_err fc_encrypted_entry(const struct fc_group_context *context,
-                                           const struct fc_hash *participant,
-                                           const struct fc_hash *key_hash, struct fc_entry *out);
+enum fc_err fc_encrypted_entry(const struct fc_group_context *context,
+                               const struct fc_hash *participant, const struct fc_hash *key_hash,
+                               struct fc_entry *out);
 
 #endif

@@ -34,7 +34,7 @@ FC_VERB_TABLE(FC_HANDLER)
 bool fc_service_is_offline(const struct fc_service *service);
 
 /* FC_OK when the arguments were whole and well-formed. */
-FC_MUST_USE enum fc_err fc_call_ready(struct fc_call *call);
+enum fc_err fc_call_ready(struct fc_call *call);
 void fc_call_say(struct fc_call *call, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
@@ -49,6 +49,6 @@ struct fc_page {
 bool fc_page_room(struct fc_page *page);
 /* Writes [[items...], more] as the body, and frees the items. `err` of FC_E_AGAIN is how a callback
  * says that the page is full, and counts as FC_OK. */
-FC_MUST_USE enum fc_err fc_page_end(struct fc_page *page, enum fc_err err);
+enum fc_err fc_page_end(struct fc_page *page, enum fc_err err);
 
 #endif

@@ -22,14 +22,12 @@ struct fc_early_lists { /* all zero is empty */
 void fc_early_lists_finish(struct fc_early_lists *early);
 
 /* Keeps a copy of `list`, replacing the oldest one. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_early_lists_add(struct fc_early_lists *early, struct fc_span list,
-                                           uint64_t now_ms);
+enum fc_err fc_early_lists_add(struct fc_early_lists *early, struct fc_span list, uint64_t now_ms);
 /* Drops the lists that have waited for FC_EARLY_LIST_MS or longer. */
 void fc_early_lists_expire(struct fc_early_lists *early, uint64_t now_ms);
 
 /* Stores each list whose charter is now in the replica. Needs the write transaction. The lists also
  * stay in the buffer, in case the transaction is repeated. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_early_lists_store(const struct fc_early_lists *early,
-                                             struct fc_replica *replica);
+enum fc_err fc_early_lists_store(const struct fc_early_lists *early, struct fc_replica *replica);
 
 #endif

@@ -18,7 +18,7 @@ void fc_feed_times_add(struct fc_feed_times *times, fc_version version, uint64_t
  */
 uint64_t fc_feed_times_of(const struct fc_feed_times *times, fc_version version);
 /* Adds the stored heads of a feed. Errors as fc_replica_history. */
-FC_MUST_USE enum fc_err fc_feed_times_read(struct fc_feed_times *times, struct fc_replica *replica,
-                                           const struct fc_hash *participant);
+enum fc_err fc_feed_times_read(struct fc_feed_times *times, struct fc_replica *replica,
+                               const struct fc_hash *participant);
 
 #endif

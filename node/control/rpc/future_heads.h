@@ -15,8 +15,7 @@ struct fc_held_back {
 };
 
 /* Finds the feeds that are held back. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_held_back(struct fc_replica *replica, uint64_t now_ms,
-                                     struct fc_held_back *out);
+enum fc_err fc_held_back(struct fc_replica *replica, uint64_t now_ms, struct fc_held_back *out);
 
 /* Returns the time at which other nodes will accept a head dated `time_ms`, or 0 if they do now. */
 uint64_t fc_held_back_until(uint64_t time_ms, uint64_t now_ms);

@@ -24,7 +24,7 @@ typedef void fc_key_gap_visitor(void *ctx, enum fc_key_gap gap, const uint8_t id
                                 struct fc_span name);
 
 /* Calls `visit` for each gap. Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *replica,
-                                         fc_key_gap_visitor *visit, void *ctx);
+enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *replica,
+                             fc_key_gap_visitor *visit, void *ctx);
 
 #endif

@@ -34,8 +34,8 @@ struct fc_message_participant {
 };
 void fc_message_put_participant(struct fc_buf *out, const struct fc_message_participant *in);
 void fc_message_get_participant(struct fc_unpack *in, struct fc_message_participant *out);
-FC_MUST_USE enum fc_err fc_message_certificate(const struct fc_message_participant *of,
-                                               struct fc_certificate *out);
+enum fc_err fc_message_certificate(const struct fc_message_participant *of,
+                                   struct fc_certificate *out);
 
 struct fc_message_entry {
     struct fc_hash participant;
@@ -63,8 +63,8 @@ void fc_message_get_op(struct fc_unpack *in, struct fc_op *out);
 /* Contents, in an array. Reading takes `*contents` from the heap; free it. FC_E_NOMEM; a fault of
  * the bytes sticks to `in`. */
 void fc_message_put_contents(struct fc_buf *out, const struct fc_content *contents, uint32_t count);
-FC_MUST_USE enum fc_err fc_message_get_contents(struct fc_unpack *in, struct fc_content **contents,
-                                                uint32_t *count);
+enum fc_err fc_message_get_contents(struct fc_unpack *in, struct fc_content **contents,
+                                    uint32_t *count);
 
 struct fc_message_peer {
     struct fc_peer_info info;
@@ -123,8 +123,8 @@ struct fc_message_status {
 void fc_message_put_status(struct fc_buf *out, const struct fc_message_status *in);
 void fc_message_get_status(struct fc_unpack *in, struct fc_message_status *out);
 /* Describes a participant and its feed, which is empty if the replica has none. Store errors. */
-FC_MUST_USE enum fc_err fc_message_participant_of(struct fc_replica *replica,
-                                                  const struct fc_participant *from,
-                                                  struct fc_message_participant *out);
+enum fc_err fc_message_participant_of(struct fc_replica *replica,
+                                      const struct fc_participant *from,
+                                      struct fc_message_participant *out);
 
 #endif

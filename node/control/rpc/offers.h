@@ -10,7 +10,7 @@
 
 /* If no node is running, does the pending assembly and attestation jobs now. Returns the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_service_catch_up_offers(const struct fc_service *service);
+enum fc_err fc_service_catch_up_offers(const struct fc_service *service);
 
 /* Like fc_service_catch_up_offers, but ignores errors, so that a read works even if the store
  * cannot be written. Responses say what is still pending. */

@@ -238,36 +238,36 @@ struct fc_service {
 /* Writes a request around packed arguments. Appends. */
 void fc_service_request(enum fc_verb verb, struct fc_span arguments, struct fc_buf *out);
 /* FC_E_FORMAT, FC_E_VERSION. */
-FC_MUST_USE enum fc_err fc_service_parse(struct fc_span request, enum fc_verb *verb,
-                                         struct fc_span *arguments);
+enum fc_err fc_service_parse(struct fc_span request, enum fc_verb *verb,
+                             struct fc_span *arguments);
 void fc_service_response(enum fc_err code, const char *text, struct fc_span body,
                          struct fc_buf *out);
 /* The code of a response and what came with it. FC_E_FORMAT when it is none. */
-FC_MUST_USE enum fc_err fc_service_read(struct fc_span response, enum fc_err *code,
-                                        struct fc_span *text, struct fc_span *body);
+enum fc_err fc_service_read(struct fc_span response, enum fc_err *code,
+                            struct fc_span *text, struct fc_span *body);
 
 /* Answers one request: appends a response, also for an error. What writes has a transaction of its
  * own, tried again when the map had to grow. Two AUTHOR requests never share one: a counter keeps
  * one delta, so the one before must be durable. Returned is FC_OK, or the store error after which
  * the transaction was aborted. */
-FC_MUST_USE enum fc_err fc_service_run(struct fc_service *service, struct fc_span request,
-                                       uint64_t now_ms, struct fc_buf *response);
+enum fc_err fc_service_run(struct fc_service *service, struct fc_span request,
+                           uint64_t now_ms, struct fc_buf *response);
 /* The same for the node's own tasks. It frees `arguments`; `*code` is that of the response. */
-FC_MUST_USE enum fc_err fc_service_call(struct fc_service *service, enum fc_verb verb,
-                                        struct fc_buf *arguments, uint64_t now_ms,
-                                        enum fc_err *code);
+enum fc_err fc_service_call(struct fc_service *service, enum fc_verb verb,
+                            struct fc_buf *arguments, uint64_t now_ms,
+                            enum fc_err *code);
 /* Begins a write transaction with room to grow. */
-FC_MUST_USE enum fc_err fc_service_begin(struct fc_replica *replica, uint64_t room_bytes);
+enum fc_err fc_service_begin(struct fc_replica *replica, uint64_t room_bytes);
 /* Commits it if `err` is FC_OK; otherwise aborts it and returns `err`. */
-FC_MUST_USE enum fc_err fc_service_end(struct fc_replica *replica, enum fc_err err);
+enum fc_err fc_service_end(struct fc_replica *replica, enum fc_err err);
 /* Ends a request that writes. After a store error, replaces the response from `start` on with one
  * that says whether the change may still take effect. fc_service_run calls this itself. */
 void fc_service_conclude(struct fc_service *service, enum fc_verb verb, enum fc_err err,
                          size_t start, struct fc_buf *response);
 /* Answers a request that writes nothing over a reader's replica, on that reader's thread; or one
  * that writes, in the transaction that the caller has begun and will commit. */
-FC_MUST_USE enum fc_err fc_service_look(struct fc_service *service, struct fc_span request,
-                                        uint64_t now_ms, struct fc_buf *response);
+enum fc_err fc_service_look(struct fc_service *service, struct fc_span request,
+                            uint64_t now_ms, struct fc_buf *response);
 
 /* As the version in CHARTER, asks for the latest undisputed charter, even if it is not in force here
  * yet. A new node gets the charters from `join`, but their carry lists only once it is admitted. An

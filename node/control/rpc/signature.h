@@ -31,23 +31,23 @@ struct fc_signature_store {
 
 /* Appends the DID document of `did` to `out`, and describes its publisher in `source`. `store` is a
  * struct fc_signature_store. This is the callback for struct fc_credential_resolver. */
-FC_MUST_USE enum fc_err fc_signature_find_did(void *store, const char *did, struct fc_buf *out,
-                                              struct fc_credential_source *source);
+enum fc_err fc_signature_find_did(void *store, const char *did, struct fc_buf *out,
+                                  struct fc_credential_source *source);
 /* Calls `each` for every document that is published under `key`, such as the copies of a status
  * list. `store` is a struct fc_signature_store. This is the callback for struct
  * fc_standing_source. */
-FC_MUST_USE enum fc_err fc_signature_find_entries(
-    void *store, const char *key, enum fc_err (*each)(void *to, struct fc_span document), void *to);
+enum fc_err fc_signature_find_entries(void *store, const char *key,
+                                      enum fc_err (*each)(void *to, struct fc_span document),
+                                      void *to);
 
 /* Whether it is worth calling fc_signature_try_issuers after this verdict. */
 bool fc_signature_needs_issuers(const struct fc_credential *verdict);
 
 /* Verifies `content` with each key that the governors list for its issuer. If one of them succeeds,
  * replaces `*verdict` with that result. */
-FC_MUST_USE enum fc_err fc_signature_try_issuers(struct fc_signature_store *store,
-                                                 const struct fc_issuers *issuers,
-                                                 struct fc_span content, uint64_t now_ms,
-                                                 struct fc_credential *verdict);
+enum fc_err fc_signature_try_issuers(struct fc_signature_store *store,
+                                     const struct fc_issuers *issuers, struct fc_span content,
+                                     uint64_t now_ms, struct fc_credential *verdict);
 
 struct fc_signature_setup { /* inputs other than the replica */
     uint64_t now_ms;
@@ -60,13 +60,13 @@ struct fc_signature_setup { /* inputs other than the replica */
 /* Verifies the signature of `content` and checks its status lists. It only reads from `replica`, so
  * a reading thread may call it (store/core/replica/reader.h). Returns FC_E_NOMEM or the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span content,
-                                                const struct fc_signature_setup *setup,
-                                                struct fc_credential *out);
+enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span content,
+                                    const struct fc_signature_setup *setup,
+                                    struct fc_credential *out);
 
 /* Checks only the status lists, without verifying the document's signature. */
-FC_MUST_USE enum fc_err fc_signature_standing(struct fc_replica *replica, struct fc_span content,
-                                              uint64_t now_ms, struct fc_credential *out);
+enum fc_err fc_signature_standing(struct fc_replica *replica, struct fc_span content,
+                                  uint64_t now_ms, struct fc_credential *out);
 
 /* The result of checking one search hit. */
 struct fc_hit_check {
@@ -79,9 +79,8 @@ struct fc_hit_check {
 
 /* Fills in one element of `checks` for each hit of a search. `views` are the replicas of decrypted
  * restricted offers that were searched too (fc_query_run_with), or NULL. */
-FC_MUST_USE enum fc_err fc_signature_of_hits(struct fc_replica *replica,
-                                             struct fc_replica *const *views,
-                                             const struct fc_query_result *result, uint64_t now_ms,
-                                             struct fc_hit_check *checks);
+enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *const *views,
+                                 const struct fc_query_result *result, uint64_t now_ms,
+                                 struct fc_hit_check *checks);
 
 #endif

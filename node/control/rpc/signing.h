@@ -20,9 +20,9 @@ const char *fc_signing_reason(const struct fc_service *service, char out[FC_SIGN
 /* Decides whether a head of this feed may be signed now, and sets `*time_ms` to its date. On a
  * stopped node that is left as it is. Returns FC_E_AGAIN if the request may succeed shortly, or an
  * error of fc_offered_heads_check; `refusal` then says why. */
-FC_MUST_USE enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work work,
-                                         const struct fc_hash *participant, uint64_t *time_ms,
-                                         char refusal[FC_SIGNING_TEXT_BYTES]);
+enum fc_err fc_signing_admit(const struct fc_service *service, enum fc_gate_work work,
+                             const struct fc_hash *participant, uint64_t *time_ms,
+                             char refusal[FC_SIGNING_TEXT_BYTES]);
 
 /* What to tell somebody whose change was signed while the gate is closed, in ASCII. The text is
  * empty if there is no reason to worry. Returns `out`. */

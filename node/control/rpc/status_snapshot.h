@@ -23,13 +23,12 @@ struct fc_snapshot {
 /* Captures the node's state, replacing the contents of `snapshot`. For a stopped node it covers
  * only the store. Call this on the loop's thread, with no transaction open. Returns the store's
  * errors or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_snapshot_make(const struct fc_service *service,
-                                         struct fc_snapshot *snapshot);
+enum fc_err fc_snapshot_make(const struct fc_service *service, struct fc_snapshot *snapshot);
 void fc_snapshot_finish(struct fc_snapshot *snapshot);
 
 /* Holds the latest snapshot that the loop published. */
 struct fc_snapshots;
-FC_MUST_USE enum fc_err fc_snapshots_create(struct fc_snapshots **snapshots);
+enum fc_err fc_snapshots_create(struct fc_snapshots **snapshots);
 void fc_snapshots_destroy(struct fc_snapshots *snapshots); /* accepts NULL */
 
 /* Publishes a new snapshot, on the loop's thread. On failure the previous one remains. */
@@ -47,8 +46,8 @@ struct fc_gate fc_snapshots_gate(struct fc_snapshots *snapshots);
  * `service->replica` to a reader's replica.
  *
  * Returns FC_E_AGAIN if there is no snapshot or it is older than `age_us_max`, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_snapshots_copy_latest(struct fc_snapshots *snapshots, uint64_t now_us,
-                                                 uint64_t age_us_max, struct fc_service *service,
-                                                 struct fc_snapshot *snapshot);
+enum fc_err fc_snapshots_copy_latest(struct fc_snapshots *snapshots, uint64_t now_us,
+                                     uint64_t age_us_max, struct fc_service *service,
+                                     struct fc_snapshot *snapshot);
 
 #endif

@@ -13,12 +13,11 @@
  *
  * Returns FC_E_MISSING if the source's participant is not known, or an error of fc_source_keys_read
  * or fc_verdict_report. */
-FC_MUST_USE enum fc_err fc_verdicts_report_source(struct fc_replica *replica,
-                                                  const struct fc_home *home,
-                                                  const struct fc_source *source, uint32_t rows,
-                                                  bool wait, struct fc_buf *out);
+enum fc_err fc_verdicts_report_source(struct fc_replica *replica, const struct fc_home *home,
+                                      const struct fc_source *source, uint32_t rows, bool wait,
+                                      struct fc_buf *out);
 
 /* If no node is running, validates the pending entries now. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_service_judge_pending(const struct fc_service *service);
+enum fc_err fc_service_judge_pending(const struct fc_service *service);
 
 #endif

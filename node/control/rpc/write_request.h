@@ -36,8 +36,8 @@ void fc_write_get_options(struct fc_unpack *in, struct fc_write *write);
 
 /* Runs a request that one of the node's own tasks makes, on the event loop. It always counts as
  * unattended. Returns an error of the store; `*code` is the request's own result. */
-FC_MUST_USE enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write,
-                                     uint64_t now_ms, enum fc_err *code);
+enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write, uint64_t now_ms,
+                         enum fc_err *code);
 
 /* Returns the number of changed entries from the body of the response. */
 uint32_t fc_write_changed(struct fc_span body);

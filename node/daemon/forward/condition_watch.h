@@ -11,11 +11,9 @@ struct fc_condition_watch;
 
 /* The arguments must outlive the watch. Destroy it even if this fails, with FC_E_NOMEM or
  * FC_E_IO. */
-FC_MUST_USE enum fc_err fc_condition_watch_create(const struct fc_home *home,
-                                                  const struct fc_log *log,
-                                                  struct fc_readers *readers,
-                                                  struct fc_snapshots *snapshots,
-                                                  struct fc_condition_watch **out);
+enum fc_err fc_condition_watch_create(const struct fc_home *home, const struct fc_log *log,
+                                      struct fc_readers *readers, struct fc_snapshots *snapshots,
+                                      struct fc_condition_watch **out);
 void fc_condition_watch_destroy(struct fc_condition_watch *watch); /* accepts NULL */
 
 bool fc_condition_watch_is_due(const struct fc_condition_watch *watch, uint64_t now_us);

@@ -50,8 +50,7 @@ struct fc_destination *fc_destination_create(const struct fc_home *home,
 /* Cancels a delivery in progress. */
 void fc_destination_destroy(struct fc_destination *destination);
 /* Writes the state to its file, if it has changed. */
-FC_MUST_USE enum fc_err fc_destination_save(struct fc_destination *destination,
-                                            const struct fc_home *home);
+enum fc_err fc_destination_save(struct fc_destination *destination, const struct fc_home *home);
 
 /* Applies the results of a delivery that has ended, and forgets items that are no longer
  * pending. */

@@ -17,8 +17,7 @@ struct fc_forwarder_setup { /* all borrowed */
     void *ctx;
 };
 
-FC_MUST_USE enum fc_err fc_forwarder_create(const struct fc_forwarder_setup *setup,
-                                            struct fc_forwarder **out);
+enum fc_err fc_forwarder_create(const struct fc_forwarder_setup *setup, struct fc_forwarder **out);
 
 /* Cancels the deliveries in progress, which are repeated after a restart. Accepts NULL. */
 void fc_forwarder_destroy(struct fc_forwarder *forwarder);

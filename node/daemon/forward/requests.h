@@ -17,8 +17,8 @@ struct fc_forward_source {
 
 /* Starts a delivery of the items that are due, unless one is in progress. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_forward_send_due(const struct fc_forward_source *source,
-                                            struct fc_destination *destination,
-                                            const struct fc_work *work, uint64_t now_ms);
+enum fc_err fc_forward_send_due(const struct fc_forward_source *source,
+                                struct fc_destination *destination, const struct fc_work *work,
+                                uint64_t now_ms);
 
 #endif

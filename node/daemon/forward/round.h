@@ -43,8 +43,8 @@ struct fc_forward_round {
 };
 
 /* Adds a target, with a copy of its URL, unless it is there already. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_forward_round_add_target(struct fc_forward_round *round,
-                                                    enum fc_destination_role role, const char *url);
+enum fc_err fc_forward_round_add_target(struct fc_forward_round *round,
+                                        enum fc_destination_role role, const char *url);
 
 void fc_forward_round_clear_targets(struct fc_forward_round *round);
 

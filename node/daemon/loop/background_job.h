@@ -14,9 +14,8 @@ struct fc_background_job;
 
 /* Creates an empty set of jobs, which keeps a copy of `service`. A verification reads the replica
  * through one of `readers`. */
-FC_MUST_USE enum fc_err fc_background_job_create(const struct fc_service *service,
-                                                 struct fc_readers *readers,
-                                                 struct fc_background_job **out);
+enum fc_err fc_background_job_create(const struct fc_service *service, struct fc_readers *readers,
+                                     struct fc_background_job **out);
 
 /* Whether the request is one that runs as a background job. */
 bool fc_background_job_is_for(struct fc_span request);

@@ -20,8 +20,8 @@ struct fc_clients_config {
 };
 struct fc_clients;
 /* FC_E_LOCKED another node listens there, FC_E_BOUND the path is too long, FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_clients_create(const struct fc_clients_config *config,
-                                          struct fc_clients **clients);
+enum fc_err fc_clients_create(const struct fc_clients_config *config,
+                              struct fc_clients **clients);
 void fc_clients_destroy(struct fc_clients *clients); /* NULL is fine */
 /* Appends what to poll; returns how many, at most FC_CLIENTS_MAX + 1. */
 uint32_t fc_clients_poll(const struct fc_clients *clients, struct pollfd *fds);

@@ -142,9 +142,9 @@ struct fc_daemon {
 extern const struct fc_http_group *const fc_http_groups[];
 
 /* What a configuration says of HTTP, in the place of `before` (NULL: there is none). */
-FC_MUST_USE enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
-                                      struct fc_http *before, struct fc_front *front,
-                                      struct fc_error *fault);
+enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
+                          struct fc_http *before, struct fc_front *front,
+                          struct fc_error *fault);
 void fc_front_close(struct fc_front *front);
 /* As others dial this node: what the configuration says, else what is bound and is no wildcard. */
 void fc_daemon_announce(struct fc_daemon *d);
@@ -157,7 +157,7 @@ void fc_daemon_reread(struct fc_daemon *d);
 void fc_daemon_warn_of_settings(struct fc_daemon *d);
 /* Replaces the front end with one that has the same configuration, but has read its files again.
  * Only while none is leaving. The errors of fc_front_open. */
-FC_MUST_USE enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *fault);
+enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *fault);
 /* Sees to a front whose place was taken. True: there is none any more. */
 bool fc_daemon_see_off(struct fc_daemon *d);
 void fc_daemon_leave(struct fc_daemon *d); /* waits for that */
@@ -169,7 +169,7 @@ void fc_daemon_watch_clock(struct fc_daemon *d);
 uint64_t fc_daemon_tasks_due_us(const struct fc_daemon *d); /* when the first wants to run */
 
 /* Works until a signal ends it. */
-FC_MUST_USE enum fc_err fc_daemon_serve(struct fc_daemon *d);
+enum fc_err fc_daemon_serve(struct fc_daemon *d);
 /* The store did not take a write: the next is tried later. */
 void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err);
 void fc_daemon_note_success(struct fc_daemon *d); /* it took one */
@@ -183,11 +183,11 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
 /* Whether this request qualifies for an early send now. */
 bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct fc_span request);
 /* Handles the request like fc_service_run, with the same errors. */
-FC_MUST_USE enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request,
-                                          struct fc_buf *response);
+enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request,
+                              struct fc_buf *response);
 /* Starts a new epoch, in its own transaction, if an early send was not committed. Call it before
  * any write that peers could see; if it returns a store error, do not write. */
-FC_MUST_USE enum fc_err fc_early_send_settle(struct fc_daemon *d);
+enum fc_err fc_early_send_settle(struct fc_daemon *d);
 /* At startup: detects whether the node crashed between an early send and its commit. */
 void fc_early_send_look_back(struct fc_daemon *d);
 
@@ -203,8 +203,8 @@ uint64_t fc_notify_watchdog_us(void);
 /* -- core_driver.c ----------------------------------------------------------------------------- */
 
 /* Steps the core at the current time. A replica transaction must be open. Errors: the store's. */
-FC_MUST_USE enum fc_err fc_daemon_step(struct fc_daemon *d, struct fc_event *event);
-FC_MUST_USE enum fc_err fc_daemon_step_kind(struct fc_daemon *d, enum fc_event_kind kind);
+enum fc_err fc_daemon_step(struct fc_daemon *d, struct fc_event *event);
+enum fc_err fc_daemon_step_kind(struct fc_daemon *d, enum fc_event_kind kind);
 /* Executes the pending effects: sends, dials, closes and log lines. */
 void fc_daemon_carry_out(struct fc_daemon *d);
 

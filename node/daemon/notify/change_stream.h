@@ -23,8 +23,7 @@ struct fc_change_sink {
 
 /* Creates a stream with a new id, which starts at the end of the log. May fail with FC_E_NOMEM,
  * FC_E_IO or a store error. */
-FC_MUST_USE enum fc_err fc_change_stream_create(struct fc_replica *replica,
-                                                struct fc_change_stream **out);
+enum fc_err fc_change_stream_create(struct fc_replica *replica, struct fc_change_stream **out);
 void fc_change_stream_destroy(struct fc_change_stream *stream); /* NULL is fine */
 
 /* Reads the next batch of changes from `replica`, which is a snapshot, and keeps it in the stream.
@@ -33,8 +32,8 @@ void fc_change_stream_destroy(struct fc_change_stream *stream); /* NULL is fine 
  * Cursors are positions in the arrival log, the replica's list of updates in the order in which
  * they reached this node. Returns FC_E_STALE if that log was reset: the caller must then create a
  * new stream. May also return a store error. */
-FC_MUST_USE enum fc_err fc_change_stream_read(struct fc_change_stream *stream,
-                                              struct fc_replica *replica, bool *more);
+enum fc_err fc_change_stream_read(struct fc_change_stream *stream, struct fc_replica *replica,
+                                  bool *more);
 /* Sends one message for each change in the batch that was last read. */
 void fc_change_stream_send(struct fc_change_stream *stream, struct fc_change_sink sink);
 
@@ -43,8 +42,8 @@ void fc_change_stream_heartbeat(struct fc_change_stream *stream, struct fc_chang
 
 /* Records that a topic prefix has a subscriber, or none any more. Returns FC_E_BOUND beyond
  * FC_STREAM_WATCHED_MAX participants, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream,
-                                                   const char *prefix, bool active);
+enum fc_err fc_change_stream_subscribe(struct fc_change_stream *stream, const char *prefix,
+                                       bool active);
 void fc_change_stream_unsubscribe_all(struct fc_change_stream *stream);
 
 #endif

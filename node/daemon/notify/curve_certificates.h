@@ -12,15 +12,15 @@
 
 /* Reads a certificate; the secret key is "" if it has none. Returns FC_E_FORMAT if it has no valid
  * public key, or the errors of fc_file_read. */
-FC_MUST_USE enum fc_err fc_curve_read(const char *path, struct fc_curve_pair *pair);
+enum fc_err fc_curve_read(const char *path, struct fc_curve_pair *pair);
 
 /* Writes a new file; "-" is standard output. `secret_key` may be NULL. Returns FC_E_KNOWN if the
  * file exists. */
-FC_MUST_USE enum fc_err fc_curve_write(const char *path, const struct fc_curve_key *public_key,
-                                       const struct fc_curve_key *secret_key);
+enum fc_err fc_curve_write(const char *path, const struct fc_curve_key *public_key,
+                           const struct fc_curve_key *secret_key);
 
 /* The node's key pair, which is created on first use. */
-FC_MUST_USE enum fc_err fc_curve_node_pair(const struct fc_home *home, struct fc_curve_pair *pair);
+enum fc_err fc_curve_node_pair(const struct fc_home *home, struct fc_curve_pair *pair);
 
 struct fc_curve_subscriber {
     char name[FC_HOME_NAME_BYTES_MAX + 1];
@@ -30,15 +30,15 @@ struct fc_curve_subscriber {
 
 /* Lists all subscribers, sorted by name. The caller frees `*list`. May fail with FC_E_IO or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_curve_subscribers(const struct fc_home *home,
-                                             struct fc_curve_subscriber **list, size_t *count);
+enum fc_err fc_curve_subscribers(const struct fc_home *home, struct fc_curve_subscriber **list,
+                                 size_t *count);
 
 /* Adds a subscriber. `name` must pass fc_home_name_fits. Returns FC_E_KNOWN if the name is in
  * use. */
-FC_MUST_USE enum fc_err fc_curve_allow(const struct fc_home *home, const char *name,
-                                       const struct fc_curve_key *key);
+enum fc_err fc_curve_allow(const struct fc_home *home, const char *name,
+                           const struct fc_curve_key *key);
 
 /* Removes a subscriber. Returns FC_E_MISSING if there is none of that name. */
-FC_MUST_USE enum fc_err fc_curve_remove(const struct fc_home *home, const char *name);
+enum fc_err fc_curve_remove(const struct fc_home *home, const char *name);
 
 #endif

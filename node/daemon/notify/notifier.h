@@ -11,8 +11,8 @@ struct fc_notifier;
 
 /* The arguments must outlive the notifier. Its thread starts when it is first needed. Fails only
  * with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_notifier_create(const struct fc_home *home, struct fc_readers *readers,
-                                           const struct fc_log *log, struct fc_notifier **out);
+enum fc_err fc_notifier_create(const struct fc_home *home, struct fc_readers *readers,
+                               const struct fc_log *log, struct fc_notifier **out);
 void fc_notifier_destroy(struct fc_notifier *notifier); /* NULL is fine */
 
 /* Passes the current settings to the thread. A private node sends no notifications unless

@@ -15,7 +15,7 @@ struct fc_curve_pair {
 };
 
 /* Returns FC_E_IO if libzmq was built without CURVE. */
-FC_MUST_USE enum fc_err fc_curve_generate(struct fc_curve_pair *pair);
+enum fc_err fc_curve_generate(struct fc_curve_pair *pair);
 
 /* Returns false unless the text is 32 bytes in Z85. */
 bool fc_curve_key_parse(struct fc_span text, struct fc_curve_key *key);
@@ -35,8 +35,7 @@ struct fc_pub_socket;
 
 /* Returns FC_E_LOCKED if the address is in use, FC_E_KNOWN if another file has the path, FC_E_BOUND
  * if the path is too long, FC_E_IO with errno set, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_pub_socket_open(const struct fc_pub_setup *setup,
-                                           struct fc_pub_socket **out);
+enum fc_err fc_pub_socket_open(const struct fc_pub_setup *setup, struct fc_pub_socket **out);
 
 /* Disconnects all subscribers and drops what waits for them. NULL is fine. */
 void fc_pub_socket_close(struct fc_pub_socket *pub);

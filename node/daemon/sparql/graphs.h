@@ -26,12 +26,12 @@ struct fc_sparql_item {
  * bytes of that entry's or part's own key hash.
  *
  * May fail with a store error or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sparql_takedowns(struct fc_replica *replica, struct fc_buf *items);
+enum fc_err fc_sparql_takedowns(struct fc_replica *replica, struct fc_buf *items);
 
 /* Appends the sorted items of a shard's public entries. `takedowns` comes from fc_sparql_takedowns,
  * on the same snapshot. Fails in the same ways. */
-FC_MUST_USE enum fc_err fc_sparql_list(struct fc_replica *replica, struct fc_span takedowns,
-                                       unsigned shard, struct fc_buf *items);
+enum fc_err fc_sparql_list(struct fc_replica *replica, struct fc_span takedowns, unsigned shard,
+                           struct fc_buf *items);
 
 /* Writes the IRI of the item's graph. */
 void fc_sparql_name(const char *prefix, const struct fc_sparql_item *item,
@@ -47,9 +47,8 @@ struct fc_sparql_rendered {     /* all zero at first; the caller frees the buffe
 
 /* Renders an entry's graph as N-Triples; it is empty if the entry is no longer public. `contexts`
  * is the operator's folder of JSON-LD contexts. May fail with a store error or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sparql_render(struct fc_replica *replica, struct fc_span takedowns,
-                                         const char *prefix, const char *contexts,
-                                         const struct fc_sparql_item *item,
-                                         struct fc_sparql_rendered *out);
+enum fc_err fc_sparql_render(struct fc_replica *replica, struct fc_span takedowns,
+                             const char *prefix, const char *contexts,
+                             const struct fc_sparql_item *item, struct fc_sparql_rendered *out);
 
 #endif

@@ -27,9 +27,9 @@ struct fc_sparql_endpoint {
 
 /* Reads the credentials, but sends nothing. Close the endpoint even if this fails, with FC_E_IO or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
-                                       const struct fc_config_sparql *config,
-                                       const struct fc_home *home, const atomic_bool *stop);
+enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
+                           const struct fc_config_sparql *config, const struct fc_home *home,
+                           const atomic_bool *stop);
 void fc_sparql_close(struct fc_sparql_endpoint *endpoint);
 
 struct fc_sparql_graph {
@@ -40,14 +40,14 @@ struct fc_sparql_graph {
 /* Replaces the graphs. After a failure, any of them may have changed. Returns FC_E_FORMAT if the
  * store answered with an error that the data may have caused, and otherwise FC_E_IO or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
-                                        const struct fc_sparql_graph *graphs, size_t count);
+enum fc_err fc_sparql_write(struct fc_sparql_endpoint *endpoint,
+                            const struct fc_sparql_graph *graphs, size_t count);
 
 /* Fetches the graph `name`. Sets `*text` to the store's unparsed response, which contains the
  * graph's literals in a format of the store's choice. The text is valid until the next call.
  * Returns the same errors as fc_sparql_write. */
-FC_MUST_USE enum fc_err fc_sparql_read(struct fc_sparql_endpoint *endpoint, const char *name,
-                                       struct fc_span *text);
+enum fc_err fc_sparql_read(struct fc_sparql_endpoint *endpoint, const char *name,
+                           struct fc_span *text);
 
 /* -- shard.c ----------------------------------------------------------------------------------- */
 
@@ -74,7 +74,7 @@ struct fc_sparql_shard_job {
 
 /* Brings the store's graphs of one shard in line with `wanted`. Returns the errors of the endpoint
  * and of `render`. */
-FC_MUST_USE enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job);
+enum fc_err fc_sparql_reconcile(struct fc_sparql_shard_job *job);
 
 /* -- worker.c ---------------------------------------------------------------------------------- */
 

@@ -11,10 +11,8 @@
 struct fc_sparql_mirror;
 
 /* The arguments are borrowed. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sparql_mirror_create(const struct fc_home *home,
-                                                const struct fc_log *log,
-                                                struct fc_readers *readers,
-                                                struct fc_sparql_mirror **mirror);
+enum fc_err fc_sparql_mirror_create(const struct fc_home *home, const struct fc_log *log,
+                                    struct fc_readers *readers, struct fc_sparql_mirror **mirror);
 void fc_sparql_mirror_destroy(struct fc_sparql_mirror *mirror); /* NULL is fine */
 
 /* Passes the privacy state to the worker, and starts or restarts the worker if necessary. Call it
@@ -25,8 +23,7 @@ void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_confi
 
 /* Checks that the file with the store's password or token can be used. Returns FC_E_IO if it
  * cannot, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
-                                                    const struct fc_home *home,
-                                                    struct fc_error *error);
+enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
+                                        const struct fc_home *home, struct fc_error *error);
 
 #endif

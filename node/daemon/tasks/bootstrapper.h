@@ -29,8 +29,7 @@ struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
 
 /* Reads bootstrap.json, if there is one, and gives the core its first list. Errors: those of
  * fc_bootfile_load. Finish it either way. */
-FC_MUST_USE enum fc_err fc_bootstrapper_start(struct fc_bootstrapper *boot,
-                                              const struct fc_config *config);
+enum fc_err fc_bootstrapper_start(struct fc_bootstrapper *boot, const struct fc_config *config);
 
 /* Adopts a reloaded configuration, and looks up all seeds again. */
 void fc_bootstrapper_reload(struct fc_bootstrapper *boot, const struct fc_config *config);

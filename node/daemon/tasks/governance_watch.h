@@ -24,6 +24,6 @@ struct fc_governance_watch { /* set the first two members; the rest starts as ze
 void fc_governance_watch_finish(struct fc_governance_watch *watch);
 
 /* Call it in every turn of the loop. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t now_us);
+enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t now_us);
 
 #endif

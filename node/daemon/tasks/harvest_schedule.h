@@ -13,8 +13,8 @@
 struct fc_harvests;
 
 /* `home` and `log` are borrowed. Errors: FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *log,
-                                           struct fc_harvests **harvests);
+enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *log,
+                               struct fc_harvests **harvests);
 
 /* No harvest starts until this allows it. Those that run are left to finish. */
 void fc_harvests_allow(struct fc_harvests *harvests, bool is_allowed);

@@ -7,8 +7,8 @@
 
 /* Adds the record of a document to the catalogue's graph, which exists, as the entry `key`. May
  * return FC_E_FORMAT (with details in `error`), FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key,
-                                        struct fc_span bytes, struct fc_error *error);
+enum fc_err fc_datacite_add(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes,
+                            struct fc_error *error);
 
 /* For files with one or more records; the key of each is the URL of its DOI or other identifier. */
 extern const struct fc_converter fc_datacite_converter;

@@ -10,9 +10,9 @@
  * already added are skipped. `connector` is the URL that qualifies ids which are not IRIs. `name`
  * and the errors are as for fc_catalogue_add. Returns FC_E_FORMAT, with a message in `error`, if
  * the response is not a catalogue. */
-FC_MUST_USE enum fc_err fc_dsp_to_dcat_read(struct fc_catalogue *catalogue, const char *name,
-                                            const char *connector, struct fc_span response,
-                                            struct fc_error *error);
+enum fc_err fc_dsp_to_dcat_read(struct fc_catalogue *catalogue, const char *name,
+                                const char *connector, struct fc_span response,
+                                struct fc_error *error);
 
 /* Whether the text is such a response, whole: a catalogue with a participantId or with one of the
  * protocol's contexts. */
@@ -21,9 +21,8 @@ bool fc_dsp_to_dcat_detect(struct fc_span text);
 /* Like fc_dsp_to_dcat_read, for a response that was saved in a file. Ids that are not IRIs are
  * resolved against `file->base`. If that is NULL, they are qualified with the endpoint of the
  * catalogue's or the dataset's service. */
-FC_MUST_USE enum fc_err fc_dsp_to_dcat_read_saved(struct fc_catalogue *catalogue,
-                                                  const struct fc_catalogue_file *file,
-                                                  struct fc_error *error);
+enum fc_err fc_dsp_to_dcat_read_saved(struct fc_catalogue *catalogue,
+                                      const struct fc_catalogue_file *file, struct fc_error *error);
 
 /* The endpoint of a service, expanded or as written; NULL if it has none. */
 const char *fc_dsp_to_dcat_endpoint(const struct fc_json_value *service);

@@ -8,8 +8,8 @@
 
 /* Adds the record of a document to the catalogue's graph, which must exist, as the entry `key`. May
  * return FC_E_FORMAT (with details in `error`), FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_oai_dc_add(struct fc_catalogue *catalogue, const char *key,
-                                      struct fc_span bytes, struct fc_error *error);
+enum fc_err fc_oai_dc_add(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes,
+                          struct fc_error *error);
 
 /* For saved records, alone or in OAI-PMH responses. */
 extern const struct fc_converter fc_oai_dc_converter;

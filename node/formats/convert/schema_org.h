@@ -7,7 +7,7 @@
 #include "node/formats/dcat_import/catalogue.h"
 
 /* Call after the last page, before fc_catalogue_close. May return FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue);
+enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue);
 
 /* Whether a statement makes its subject a schema.org dataset. */
 bool fc_schema_org_is_dataset(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple);

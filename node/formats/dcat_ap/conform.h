@@ -12,9 +12,9 @@ struct fc_dcat_conformed {
 };
 /* A sorted graph, in place; adds to `done`. The graph is sorted after. No statement goes that does
  * not come back as another that says the same. FC_E_NOMEM, FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_dcat_tidy(struct fc_rdf *rdf, struct fc_dcat_conformed *done);
+enum fc_err fc_dcat_tidy(struct fc_rdf *rdf, struct fc_dcat_conformed *done);
 /* The same, and leaves out what the shapes do not allow; a node that still lacks what its class
  * must have loses that class. */
-FC_MUST_USE enum fc_err fc_dcat_conform(struct fc_rdf *rdf, struct fc_dcat_conformed *done);
+enum fc_err fc_dcat_conform(struct fc_rdf *rdf, struct fc_dcat_conformed *done);
 
 #endif

@@ -38,19 +38,18 @@ struct fc_dcat_described;
 
 /* Creates an empty set. `others` must outlive it. With `once`, only one entry may describe each
  * node, even within a feed. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_described_create(const struct fc_dcat_others *others, bool once,
-                                                 struct fc_dcat_described **described);
+enum fc_err fc_dcat_described_create(const struct fc_dcat_others *others, bool once,
+                                     struct fc_dcat_described **described);
 void fc_dcat_described_destroy(struct fc_dcat_described *described); /* NULL is fine */
 
 /* Prevents any later description of the node. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_described_reserve(struct fc_dcat_described *described,
-                                                  const char *iri);
+enum fc_err fc_dcat_described_reserve(struct fc_dcat_described *described, const char *iri);
 
 /* Lets the caller do something only once per IRI in an export. Adds `iri` to an auxiliary set, for
  * which the caller chooses any non-empty name, `list`. Sets `*first` if the IRI was not in that set
  * yet. The described nodes are not affected. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_described_first(struct fc_dcat_described *described,
-                                                const char *list, const char *iri, bool *first);
+enum fc_err fc_dcat_described_first(struct fc_dcat_described *described, const char *list,
+                                    const char *iri, bool *first);
 
 /* Whether the node has been described. */
 bool fc_dcat_described_has(const struct fc_dcat_described *described, const char *iri);
@@ -59,8 +58,7 @@ bool fc_dcat_described_has(const struct fc_dcat_described *described, const char
  * has no authority over or that were already exported, and records the remaining nodes as
  * described. If the main node is another participant's, nothing remains. Returns the store's
  * errors, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_described_take(struct fc_dcat_described *described,
-                                               struct fc_rdf *rdf, struct fc_span key,
-                                               const struct fc_hash *participant);
+enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct fc_rdf *rdf,
+                                   struct fc_span key, const struct fc_hash *participant);
 
 #endif

@@ -22,7 +22,6 @@ void fc_dcat_details_find(const struct fc_rdf *rdf, uint8_t *details);
  * flag for each term. Other uses of the IRI stay, such as a download URL that equals it. A
  * distribution without statements keeps its IRI as its access URL. `*labels` counts the blank nodes
  * that were made, which keeps their labels unique. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_details_make_blank(struct fc_rdf *rdf, const bool *chosen,
-                                                   uint64_t *labels);
+enum fc_err fc_dcat_details_make_blank(struct fc_rdf *rdf, const bool *chosen, uint64_t *labels);
 
 #endif

@@ -24,8 +24,8 @@ struct fc_dcat_members {
 void fc_dcat_members_finish(struct fc_dcat_members *members);
 
 /* Adds a copy of a certificate's details. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
-                                            const struct fc_certificate *certificate);
+enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
+                                const struct fc_certificate *certificate);
 
 /* Returns the participant whose certificate has exactly this URL or DID, or NULL. It sorts the list
  * if necessary. The result is valid until a member is added. */

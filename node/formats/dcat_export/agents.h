@@ -11,8 +11,8 @@
  * else from its certificate. `others` finds those sources, and the callback `contexts->entry` loads
  * an entry's content. The graph must be sorted, and is sorted again afterwards. Returns the store's
  * errors, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_agents_add(struct fc_rdf *rdf, struct fc_dcat_described *described,
-                                           const struct fc_dcat_others *others,
-                                           const struct fc_contexts *contexts);
+enum fc_err fc_dcat_agents_add(struct fc_rdf *rdf, struct fc_dcat_described *described,
+                               const struct fc_dcat_others *others,
+                               const struct fc_contexts *contexts);
 
 #endif

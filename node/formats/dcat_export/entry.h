@@ -10,9 +10,9 @@ enum { FC_DCAT_WHOLE_BYTES_MAX = 128 * 1024 * 1024 }; /* of an entry with all it
 /* Adds the entry's own statements if it is DCAT, else those that its description maps to.
  * `contexts`: NULL: those in the program. The graph is not sorted.
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_entry_describe(struct fc_rdf *rdf,
-                                               const struct fc_dcat_entry *entry,
-                                               const struct fc_contexts *contexts);
+enum fc_err fc_dcat_entry_describe(struct fc_rdf *rdf,
+                                   const struct fc_dcat_entry *entry,
+                                   const struct fc_contexts *contexts);
 
 /* Removes the statements that mention a part (store/core/record/part.h), and sorts the graph. */
 void fc_dcat_entry_drop_part_references(struct fc_rdf *rdf);

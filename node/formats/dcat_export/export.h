@@ -52,14 +52,14 @@ const char *fc_dcat_media_type(enum fc_dcat_syntax syntax);
 struct fc_dcat_export;
 /* Writes the head. `page` NULL: the catalogue is whole. FC_E_FORMAT: an IRI of the catalogue or the
  * page is none; FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_export_create(enum fc_dcat_syntax syntax, FILE *out,
-                                              const struct fc_dcat_catalog *catalog,
-                                              const struct fc_dcat_page *page,
-                                              struct fc_dcat_export **dcat);
+enum fc_err fc_dcat_export_create(enum fc_dcat_syntax syntax, FILE *out,
+                                  const struct fc_dcat_catalog *catalog,
+                                  const struct fc_dcat_page *page,
+                                  struct fc_dcat_export **dcat);
 /* Of nodes that several entries describe: node/formats/dcat_ap/described.h. FC_E_IO, FC_E_NOMEM,
  * errors of `others`. */
-FC_MUST_USE enum fc_err fc_dcat_export_add(struct fc_dcat_export *dcat,
-                                           const struct fc_dcat_entry *entry);
+enum fc_err fc_dcat_export_add(struct fc_dcat_export *dcat,
+                               const struct fc_dcat_entry *entry);
 /* The same in steps, for who has several threads. What an entry says is read by any of them; what
  * of that is said here follows from the entries before it, and is settled in their order; it is
  * written by any thread, and put out in that order. */
@@ -72,27 +72,27 @@ struct fc_dcat_piece {  /* all zero before it is read */
 };
 void fc_dcat_piece_finish(struct fc_dcat_piece *piece);
 /* `contexts`: as the catalogue has them. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_export_read(const struct fc_dcat_export *dcat,
-                                            const struct fc_dcat_entry *entry,
-                                            const struct fc_contexts *contexts,
-                                            struct fc_dcat_piece *piece);
+enum fc_err fc_dcat_export_read(const struct fc_dcat_export *dcat,
+                                const struct fc_dcat_entry *entry,
+                                const struct fc_contexts *contexts,
+                                struct fc_dcat_piece *piece);
 /* Errors of `others`, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_export_settle(struct fc_dcat_export *dcat,
-                                              const struct fc_dcat_entry *entry,
-                                              struct fc_dcat_piece *piece);
-FC_MUST_USE enum fc_err fc_dcat_export_write(const struct fc_dcat_export *dcat,
-                                             const struct fc_dcat_entry *entry,
-                                             struct fc_dcat_piece *piece); /* FC_E_NOMEM */
-FC_MUST_USE enum fc_err fc_dcat_export_put(struct fc_dcat_export *dcat,
-                                           const struct fc_dcat_piece *piece); /* FC_E_IO, _NOMEM */
+enum fc_err fc_dcat_export_settle(struct fc_dcat_export *dcat,
+                                  const struct fc_dcat_entry *entry,
+                                  struct fc_dcat_piece *piece);
+enum fc_err fc_dcat_export_write(const struct fc_dcat_export *dcat,
+                                 const struct fc_dcat_entry *entry,
+                                 struct fc_dcat_piece *piece); /* FC_E_NOMEM */
+enum fc_err fc_dcat_export_put(struct fc_dcat_export *dcat,
+                               const struct fc_dcat_piece *piece); /* FC_E_IO, _NOMEM */
 /* One entry by itself, with its agents and its record but without a catalogue: `piece` gets its
  * graph and text. The catalogue's IRI, title, description and publisher are not used. Errors of
  * `others`, FC_E_NOMEM. Finish the piece in any case. */
-FC_MUST_USE enum fc_err fc_dcat_export_alone(enum fc_dcat_syntax syntax,
-                                             const struct fc_dcat_catalog *catalog,
-                                             const struct fc_dcat_entry *entry,
-                                             struct fc_dcat_piece *piece);
-FC_MUST_USE enum fc_err fc_dcat_export_end(struct fc_dcat_export *dcat);
+enum fc_err fc_dcat_export_alone(enum fc_dcat_syntax syntax,
+                                 const struct fc_dcat_catalog *catalog,
+                                 const struct fc_dcat_entry *entry,
+                                 struct fc_dcat_piece *piece);
+enum fc_err fc_dcat_export_end(struct fc_dcat_export *dcat);
 /* What did not fit, so far. */
 struct fc_dcat_conformed fc_dcat_export_conformed(const struct fc_dcat_export *dcat);
 void fc_dcat_export_destroy(struct fc_dcat_export *dcat); /* NULL is fine */

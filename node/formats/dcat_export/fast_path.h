@@ -14,8 +14,8 @@
  *
  * If the document has another layout or is unusually large, `*read` is false and the graph stays
  * empty. The only error is FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key,
-                                             struct fc_span document, bool *read);
+enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct fc_span document,
+                                 bool *read);
 
 /* Whether a property, in any vocabulary, marks its subject as a credential or presentation. */
 bool fc_dcat_is_credential_property(struct fc_span name);

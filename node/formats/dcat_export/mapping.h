@@ -9,14 +9,12 @@
 
 /* Adds statements about `key` for the description `about`, and leaves out values that RDF cannot
  * express. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key,
-                                    const struct fc_description *about);
+enum fc_err fc_dcat_map(struct fc_rdf *rdf, const char *key, const struct fc_description *about);
 
 /* Completes an entry that is already DCAT. `own` is the sorted graph of the entry's own statements.
  * It lacks the title (for an agent, the name) or the dct:description if no JSON-LD context defines
  * that property. This takes the missing texts from `about`, and adds them to `rdf`. */
-FC_MUST_USE enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,
-                                            const struct fc_description *about,
-                                            const struct fc_rdf *own);
+enum fc_err fc_dcat_map_missing(struct fc_rdf *rdf, const char *key,
+                                const struct fc_description *about, const struct fc_rdf *own);
 
 #endif

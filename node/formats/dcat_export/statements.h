@@ -7,13 +7,11 @@
 
 /* Adds a statement with subject `s`, predicate `p` and the node `o` as its object. Adds nothing if
  * `s` or `o` is NULL, or a term is empty or invalid. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_say_iri(struct fc_rdf *rdf, const char *s, const char *p,
-                                        const char *o);
+enum fc_err fc_dcat_say_iri(struct fc_rdf *rdf, const char *s, const char *p, const char *o);
 
 /* Like fc_dcat_say_iri, with a literal as the object. `datatype` and `language` may be NULL. */
-FC_MUST_USE enum fc_err fc_dcat_say_text(struct fc_rdf *rdf, const char *s, const char *p,
-                                         struct fc_span text, const char *datatype,
-                                         const char *language);
+enum fc_err fc_dcat_say_text(struct fc_rdf *rdf, const char *s, const char *p, struct fc_span text,
+                             const char *datatype, const char *language);
 
 /* Whether a node of a sorted graph is a person, an organisation or a contact point. */
 bool fc_dcat_is_agent(const struct fc_rdf *rdf, fc_rdf_id id);

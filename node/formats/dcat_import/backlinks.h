@@ -33,8 +33,8 @@ struct fc_dcat_backlinks {
  * one run without further checks.
  *
  * `kinds` is the classification of the graph's terms by fc_dcat_kinds. May return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kinds,
-                                               struct fc_dcat_backlinks *links);
+enum fc_err fc_dcat_backlinks_find(const struct fc_rdf *rdf, const uint8_t *kinds,
+                                   struct fc_dcat_backlinks *links);
 void fc_dcat_backlinks_finish(struct fc_dcat_backlinks *links);
 
 /* Returns the length of the run that starts at this statement of the graph, or 0 if none does. */

@@ -43,9 +43,9 @@ struct fc_catalogue {
 /* Parses a page into the graph, like fc_rdf_read. If `syntax` is 0, it is detected from the name or
  * content, and FC_E_ARG means that this failed. `name` and `base`, which may be NULL, are borrowed
  * for the catalogue's lifetime. A page that loses keys (lost_keys.h) gives FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
-                                         enum fc_rdf_syntax syntax, struct fc_span bytes,
-                                         const char *base, struct fc_error *error);
+enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
+                             enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
+                             struct fc_error *error);
 
 /* Notes that a converter omits something on purpose, such as "a deleted record". */
 void fc_catalogue_report_omission(struct fc_catalogue *catalogue, const char *what);
@@ -53,7 +53,7 @@ void fc_catalogue_report_omission(struct fc_catalogue *catalogue, const char *wh
 /* Prepares the graph for importing; call it after the last page. It sorts the graph, supplies the
  * classes and IRIs that entries lack, and turns sub-catalogues into entries. May return FC_E_BOUND
  * or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);
+enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);
 
 /* Whether a page used a JSON-LD context that was unavailable. Entries may then seem absent only
  * because they were not understood. */

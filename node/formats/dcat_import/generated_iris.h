@@ -21,8 +21,7 @@ struct fc_dcat_generated {
  *
  * The graph is sorted before and after. Call fc_dcat_listed_assign_iris (listed.h) first. May
  * return FC_E_NOMEM or FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf,
-                                              struct fc_dcat_generated *generated);
+enum fc_err fc_dcat_generate_iris(struct fc_rdf *rdf, struct fc_dcat_generated *generated);
 
 /* Writes FC_DCAT_UNNAMED followed by the first 16 bytes of the hash in hex. */
 void fc_dcat_unnamed_iri(const struct fc_hash *hash, char out[FC_DCAT_UNNAMED_BYTES]);

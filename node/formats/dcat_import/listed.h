@@ -33,16 +33,15 @@ const char *fc_dcat_listed_implied_class(const struct fc_rdf *rdf,
  * description omits the class. A node that is listed otherwise, or has dcat:inCatalog, is a
  * resource, such as a tool or guide with a publisher-defined class. The graph is sorted before and
  * after. May return FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf);
+enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf);
 
 /* Names each listed blank node after its dct:identifier, if that is an IRI that no other node has.
  * The graph is sorted before and after. May return FC_E_NOMEM or FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_dcat_listed_assign_iris(struct fc_rdf *rdf);
+enum fc_err fc_dcat_listed_assign_iris(struct fc_rdf *rdf);
 
 /* Calls back once, in order, for each IRI that is listed but not described. May return
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_listed_each_undescribed(const struct fc_rdf *rdf,
-                                                        void (*each)(void *ctx, const char *iri),
-                                                        void *ctx);
+enum fc_err fc_dcat_listed_each_undescribed(const struct fc_rdf *rdf,
+                                            void (*each)(void *ctx, const char *iri), void *ctx);
 
 #endif

@@ -19,8 +19,7 @@ struct fc_lost_keys_mark fc_lost_keys_mark(const struct fc_catalogue *catalogue)
 
 /* Returns FC_E_FORMAT, with a message, if keys were lost since `before`. If the catalogue allows
  * that, sets its `has_lost_keys` instead. */
-FC_MUST_USE enum fc_err fc_lost_keys_check(struct fc_catalogue *catalogue,
-                                           const struct fc_lost_keys_mark *before,
-                                           struct fc_error *error);
+enum fc_err fc_lost_keys_check(struct fc_catalogue *catalogue,
+                               const struct fc_lost_keys_mark *before, struct fc_error *error);
 
 #endif

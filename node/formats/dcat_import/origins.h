@@ -28,8 +28,8 @@ bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *tri
 /* Copies the origins that the catalogue's records state to their entries. Then removes each entry
  * that has `federation`, our own, among its origins, and sets `*own` to their number. The graph is
  * sorted. May return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_origins_apply(struct fc_rdf *rdf, const struct fc_hash *federation,
-                                              size_t *own);
+enum fc_err fc_dcat_origins_apply(struct fc_rdf *rdf, const struct fc_hash *federation,
+                                  size_t *own);
 
 /* Whether an imported entry may replace `stored_document`, the document that is already stored
  * under its key. That document must mention every origin that the entry has in `rdf`. If it does

@@ -24,8 +24,8 @@ struct fc_part_words {
  *
  * Pass NULL for `to` to only mark the words, so that later calls omit them. May return
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_part_words_collect(struct fc_part_words *words, const struct fc_rdf *rdf,
-                                              struct fc_rdf *to, const char *node);
+enum fc_err fc_part_words_collect(struct fc_part_words *words, const struct fc_rdf *rdf,
+                                  struct fc_rdf *to, const char *node);
 
 /* Frees the memory, but not the struct itself. */
 void fc_part_words_finish(struct fc_part_words *words);

@@ -25,7 +25,7 @@ static inline size_t fc_dcat_split_bytes(const struct fc_dcat_split *split)
 /* Passes the documents of an entry's parts to `split->each`, and then its main document. `cut`
  * extracts them from the catalogue's graph. Whatever is still too large is reported to
  * `split->fault`. May return FC_E_NOMEM or the error from `each`. */
-FC_MUST_USE enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
-                                           const struct fc_dcat_split *split);
+enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
+                               const struct fc_dcat_split *split);
 
 #endif

@@ -44,7 +44,7 @@ struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entr
  * `is_complete` says that `now` is the whole catalogue. If it is not, an old entry may still exist
  * on another page, so weak evidence such as a title alone is not accepted. May return
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_traits_pair(struct fc_dcat_traits_list before,
-                                            struct fc_dcat_traits_list now, bool is_complete);
+enum fc_err fc_dcat_traits_pair(struct fc_dcat_traits_list before, struct fc_dcat_traits_list now,
+                                bool is_complete);
 
 #endif

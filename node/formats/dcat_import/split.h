@@ -41,7 +41,7 @@ struct fc_dcat_split {
  * their records; one that would be too large is given in parts (node/formats/dcat_import/parts.h),
  * the entry itself behind them. An entry without an IRI is a fault unless it is in another's
  * document. FC_E_NOMEM and what `each` returned. */
-FC_MUST_USE enum fc_err fc_dcat_split(const struct fc_rdf *rdf, const struct fc_dcat_split *split);
+enum fc_err fc_dcat_split(const struct fc_rdf *rdf, const struct fc_dcat_split *split);
 /* Whether the graph has an entry of this IRI; how many have an IRI. */
 bool fc_dcat_has(const struct fc_rdf *rdf, const char *iri);
 size_t fc_dcat_count(const struct fc_rdf *rdf);

@@ -9,7 +9,7 @@
  *
  * Returns FC_E_FORMAT if the new documents would lose any statement. The caller must then discard
  * those that it has received. May also return FC_E_NOMEM or the error of `each`. */
-FC_MUST_USE enum fc_err fc_dcat_split_again(struct fc_span key, const struct fc_span *documents,
-                                            size_t count, const struct fc_dcat_split *split);
+enum fc_err fc_dcat_split_again(struct fc_span key, const struct fc_span *documents, size_t count,
+                                const struct fc_dcat_split *split);
 
 #endif

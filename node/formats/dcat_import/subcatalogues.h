@@ -9,6 +9,6 @@
  * being listed, so its description stays short however many there are. The graph is sorted before
  * and after; listed resources must already have classes and names
  * (node/formats/dcat_import/listed.h). May return FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_subcatalogues_to_entries(struct fc_rdf *rdf);
+enum fc_err fc_dcat_subcatalogues_to_entries(struct fc_rdf *rdf);
 
 #endif

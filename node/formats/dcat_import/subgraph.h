@@ -36,9 +36,8 @@ struct fc_dcat_cut {
 /* `from` is sorted; it, `kinds` and `backlinks` are borrowed. The total work for all documents is
  * limited, because a large node is copied into every entry that refers to it, which could take
  * quadratic time. May return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
-                                         const uint8_t *kinds,
-                                         const struct fc_dcat_backlinks *backlinks);
+enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
+                             const uint8_t *kinds, const struct fc_dcat_backlinks *backlinks);
 void fc_dcat_cut_finish(struct fc_dcat_cut *cut);
 
 /* Whether the work limit has been reached. */
@@ -56,9 +55,8 @@ static inline void fc_dcat_cut_hold(struct fc_dcat_cut *cut, fc_rdf_id node)
 /* These copy all statements of a node, or a single statement, into the current document, together
  * with the descriptions of the nodes that they reach. They return FC_E_BOUND if there are too many
  * nodes for one document, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node);
-FC_MUST_USE enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut,
-                                              const struct fc_rdf_triple *triple);
+enum fc_err fc_dcat_cut_node(struct fc_dcat_cut *cut, fc_rdf_id node);
+enum fc_err fc_dcat_cut_statement(struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple);
 
 /* Resets the queue and the size estimate for the next document. It does not touch `to`, which the
  * caller owns. */
@@ -66,7 +64,7 @@ void fc_dcat_cut_next(struct fc_dcat_cut *cut);
 
 /* Sorts `rdf` and serialises it as deterministic JSON-LD, with the node `iri` first. `cut` serves
  * only to count the work. The caller frees `*text`. May return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf,
-                                          const char *iri, char **text, size_t *len);
+enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf, const char *iri,
+                              char **text, size_t *len);
 
 #endif

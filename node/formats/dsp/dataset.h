@@ -44,17 +44,17 @@ struct fc_dsp_offer {
     char *reason; /* FC_DSP_REASON_BYTES: why the protocol's form cannot hold it, as a sentence */
 };
 /* FC_DSP_OTHER, or FC_DSP_DATASET: it may be one. FC_E_NOMEM. Finish it either way. */
-FC_MUST_USE enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_hash *participant,
-                                          struct fc_span content, struct fc_dsp_offer *out,
-                                          enum fc_dsp_outcome *outcome);
+enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_hash *participant,
+                              struct fc_span content, struct fc_dsp_offer *out,
+                              enum fc_dsp_outcome *outcome);
 void fc_dsp_offer_finish(struct fc_dsp_offer *offer);
 
 /* Appends the dataset as a JSON object when the outcome is FC_DSP_DATASET. `default_policy` is an
  * array of fc_dsp_policy_default, or empty; `root`: with the @context that an answer of its own
  * needs. FC_E_NOMEM; errors of the services. */
-FC_MUST_USE enum fc_err fc_dsp_dataset_write(const struct fc_dsp_offer *offer,
-                                             struct fc_span default_policy, bool root,
-                                             struct fc_buf *out, enum fc_dsp_outcome *outcome);
+enum fc_err fc_dsp_dataset_write(const struct fc_dsp_offer *offer,
+                                 struct fc_span default_policy, bool root,
+                                 struct fc_buf *out, enum fc_dsp_outcome *outcome);
 
 /* "@context": [the protocol's own]. */
 void fc_dsp_context(struct fc_json *json);

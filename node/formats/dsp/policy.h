@@ -38,10 +38,10 @@ struct fc_dsp_policies {
 };
 /* FC_E_NOMEM. An offer belongs to one dataset: one without an identifier, or with that of a policy
  * which others have or may refer to, gets one of fc_dsp_offer_id. Finish it either way. */
-FC_MUST_USE enum fc_err fc_dsp_policies_write(struct fc_dsp_scratch *scratch,
-                                              const struct fc_dsp_value *node,
-                                              const struct fc_dsp_own *own, struct fc_span key,
-                                              struct fc_dsp_policies *out);
+enum fc_err fc_dsp_policies_write(struct fc_dsp_scratch *scratch,
+                                  const struct fc_dsp_value *node,
+                                  const struct fc_dsp_own *own, struct fc_span key,
+                                  struct fc_dsp_policies *out);
 void fc_dsp_policies_finish(struct fc_dsp_policies *policies);
 /* Frames a document that is a policy: the node `id` if it has one (may be NULL), else its only
  * top-level node or the only one with rules. NULL if there is none, or when out of memory. */
@@ -55,21 +55,21 @@ struct fc_dsp_value *fc_dsp_policy_frame(struct fc_dsp_scratch *scratch,
  * from what it `says`: urn:fedcat:offer:<32 digits>, and behind a colon the identifier that the
  * policy has itself (`own`; NULL: none). One of EDC's making gets no more than another third part,
  * so that it is good for negotiations still. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dsp_offer_id(struct fc_span key, struct fc_span says, const char *own,
-                                        struct fc_buf *out);
+enum fc_err fc_dsp_offer_id(struct fc_span key, struct fc_span says, const char *own,
+                            struct fc_buf *out);
 
 /* -- node/formats/dsp/default_policy.c
  * ----------------------------------------------------------------- */
 
 /* An operator's own policy out of a file, as an array with one offer, which begins with its
  * identifier. FC_E_FORMAT, FC_E_JSON with `fault`; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out,
-                                              struct fc_error *fault);
+enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out,
+                                  struct fc_error *fault);
 /* The same of a file by its path; also FC_E_MISSING and FC_E_IO. */
-FC_MUST_USE enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out,
-                                           struct fc_error *fault);
+enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out,
+                               struct fc_error *fault);
 /* The same as the offers of one dataset: it has another identifier in each. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span policy,
-                                                    struct fc_span key);
+enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span policy,
+                                        struct fc_span key);
 
 #endif

@@ -21,8 +21,8 @@ struct fc_dsp_services {
 
 /* Copies the services of a linked list, except duplicates and those beyond the limit. Fails only
  * with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dsp_services_add(struct fc_dsp_services *services,
-                                            const struct fc_dsp_service *list);
+enum fc_err fc_dsp_services_add(struct fc_dsp_services *services,
+                                const struct fc_dsp_service *list);
 void fc_dsp_services_finish(struct fc_dsp_services *services);
 
 #endif

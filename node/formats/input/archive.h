@@ -27,9 +27,8 @@ bool fc_archive_detect(struct fc_span bytes);
 
 /* Calls back with each regular file; an error from `each` stops it and is returned. May return
  * FC_E_FORMAT (damaged or encrypted) or FC_E_BOUND, with details in `error`, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_archive_read(const char *name, struct fc_span bytes,
-                                        enum fc_err (*each)(void *ctx,
-                                                            const struct fc_unpacked *file),
-                                        void *ctx, struct fc_error *error);
+enum fc_err fc_archive_read(const char *name, struct fc_span bytes,
+                            enum fc_err (*each)(void *ctx, const struct fc_unpacked *file),
+                            void *ctx, struct fc_error *error);
 
 #endif

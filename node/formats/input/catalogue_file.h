@@ -29,9 +29,8 @@ bool fc_catalogue_file_is_converted(struct fc_span bytes);
 /* Adds the file's statements to the catalogue. An invalid file in an archive is skipped, reported
  * and counted in `catalogue->unread_files`. Returns FC_E_ARG if the format cannot be detected;
  * other results are those of fc_catalogue_add. */
-FC_MUST_USE enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
-                                              const struct fc_catalogue_file *file,
-                                              const struct fc_file_format *format,
-                                              struct fc_error *error);
+enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
+                                  const struct fc_catalogue_file *file,
+                                  const struct fc_file_format *format, struct fc_error *error);
 
 #endif

@@ -15,7 +15,7 @@ struct fc_ces_id {
 enum { FC_CES_ID_BYTES = 128 };
 char *fc_ces_id_write(const struct fc_ces_id *id, char out[FC_CES_ID_BYTES]);
 /* FC_E_FORMAT: none of this program's; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ces_id_read(struct fc_span text, struct fc_ces_id *out);
+enum fc_err fc_ces_id_read(struct fc_span text, struct fc_ces_id *out);
 
 enum fc_ces_form { FC_CES_V1 = 1, FC_CES_V2 = 2 };
 struct fc_ces_arrival {
@@ -48,8 +48,8 @@ struct fc_ces_event {
     size_t pointer_count;
 };
 /* FC_E_FORMAT with a sentence in `fault`; FC_E_NOMEM. Finish it either way. */
-FC_MUST_USE enum fc_err fc_ces_event_read(const struct fc_json_value *value,
-                                          struct fc_ces_event *out, struct fc_error *fault);
+enum fc_err fc_ces_event_read(const struct fc_json_value *value,
+                              struct fc_ces_event *out, struct fc_error *fault);
 void fc_ces_event_finish(struct fc_ces_event *event);
 
 /* v1: where a credential is, and how to know it. */
@@ -61,11 +61,11 @@ struct fc_ces_pointer {
 };
 /* FC_E_FORMAT with a sentence in `fault`: it names no credential, or no hash that can be checked
  * here. `iri` is filled in where there is one. */
-FC_MUST_USE enum fc_err fc_ces_pointer_read(const struct fc_ces_event *event, size_t index,
-                                            struct fc_ces_pointer *out, struct fc_error *fault);
+enum fc_err fc_ces_pointer_read(const struct fc_ces_event *event, size_t index,
+                                struct fc_ces_pointer *out, struct fc_error *fault);
 /* Whether the bytes are what it stands for: FC_E_SIGNATURE when not, FC_E_FORMAT when they have no
  * canonical form, with a sentence; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ces_pointer_check(const struct fc_ces_pointer *pointer,
-                                             struct fc_span content, struct fc_error *fault);
+enum fc_err fc_ces_pointer_check(const struct fc_ces_pointer *pointer,
+                                 struct fc_span content, struct fc_error *fault);
 
 #endif

@@ -19,11 +19,11 @@ struct fc_documents {
 };
 /* In directories: files named .json, .jsonld, .jwt, .vc, .vp, .ndjson or .jsonl, hidden ones left
  * out; `*skipped` counts the others. FC_E_NOMEM and what `each` returned. */
-FC_MUST_USE enum fc_err fc_documents_read(const struct fc_documents *documents, const char *path,
-                                          uint64_t *skipped);
+enum fc_err fc_documents_read(const struct fc_documents *documents, const char *path,
+                              uint64_t *skipped);
 /* The one document that a request or an event holds; `hold` may have its bytes. FC_E_JSON, with the
  * fault: there are several, or none; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_documents_single(struct fc_span bytes, struct fc_buf *hold,
-                                            struct fc_span *document, struct fc_error *fault);
+enum fc_err fc_documents_single(struct fc_span bytes, struct fc_buf *hold,
+                                struct fc_span *document, struct fc_error *fault);
 
 #endif

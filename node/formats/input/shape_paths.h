@@ -32,8 +32,7 @@ struct fc_shape_paths {          /* all zero is empty */
  *
  * After an error, `out->loaded.failed_file` names the file. `out->loaded.error` explains it, unless
  * the error came from fc_file_read. Returns FC_E_ARG if a mapping has no "=". */
-FC_MUST_USE enum fc_err fc_shape_paths_load(const struct fc_shape_request *request,
-                                            struct fc_shape_paths *out);
+enum fc_err fc_shape_paths_load(const struct fc_shape_request *request, struct fc_shape_paths *out);
 void fc_shape_paths_finish(struct fc_shape_paths *paths);
 
 #endif

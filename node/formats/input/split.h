@@ -15,6 +15,6 @@ struct fc_split {
 };
 
 /* Passes each document in a UTF-8 text to `each`. Returns its error, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text);
+enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text);
 
 #endif

@@ -10,7 +10,7 @@ struct fc_list_format {
 };
 
 /* What has a converter or is other JSON-LD is no list. Errors are those of fc_jq_run. */
-FC_MUST_USE enum fc_err fc_list_detect(struct fc_span bytes, struct fc_list_format *out,
-                                       struct fc_error *error);
+enum fc_err fc_list_detect(struct fc_span bytes, struct fc_list_format *out,
+                           struct fc_error *error);
 
 #endif

@@ -9,7 +9,7 @@ bool fc_ecb_rates_detect(struct fc_span bytes);
 
 /* Sets the list's `rates` and `dated_ms` from the file's latest day, and marks it as rates. Returns
  * FC_E_FORMAT with a message if any rate or date is invalid, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ecb_rates_read(struct fc_span bytes, uint64_t now_ms,
-                                          struct fc_price_list *list, struct fc_error *error);
+enum fc_err fc_ecb_rates_read(struct fc_span bytes, uint64_t now_ms, struct fc_price_list *list,
+                              struct fc_error *error);
 
 #endif

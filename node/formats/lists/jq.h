@@ -25,6 +25,6 @@ struct fc_jq_run {
 
 /* Returns FC_E_FORMAT with a message if jq fails, stops early or exceeds a limit, and FC_E_MISSING
  * if it is not installed. Also returns FC_E_NOMEM and the errors of `each`. */
-FC_MUST_USE enum fc_err fc_jq_run(const struct fc_jq_run *run, struct fc_error *error);
+enum fc_err fc_jq_run(const struct fc_jq_run *run, struct fc_error *error);
 
 #endif

@@ -25,9 +25,8 @@ void fc_listed_offers_visit_links(const struct fc_json_value *response,
 /* Turns the list's responses into documents, and sets its results. What an offering refers to is
  * copied into it from the response with that URL; `locator` is NULL for saved lists. Errors are as
  * for fc_mapped_list_read. */
-FC_MUST_USE enum fc_err fc_listed_offers_read(struct fc_price_list *list,
-                                              const struct fc_offer_locator *locator,
-                                              const struct fc_list_sink *sink,
-                                              struct fc_error *error);
+enum fc_err fc_listed_offers_read(struct fc_price_list *list,
+                                  const struct fc_offer_locator *locator,
+                                  const struct fc_list_sink *sink, struct fc_error *error);
 
 #endif

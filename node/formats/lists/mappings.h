@@ -15,7 +15,7 @@ const struct fc_mapping *fc_mapping_find(const char *name); /* NULL if there is 
 
 /* Finds the first mapping that recognises a response. `*out` is NULL if none does, or if it is not
  * JSON. Errors are those of fc_jq_run. */
-FC_MUST_USE enum fc_err fc_mapping_recognise(struct fc_span bytes, const struct fc_mapping **out,
-                                             struct fc_error *error);
+enum fc_err fc_mapping_recognise(struct fc_span bytes, const struct fc_mapping **out,
+                                 struct fc_error *error);
 
 #endif

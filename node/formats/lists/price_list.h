@@ -90,8 +90,8 @@ struct fc_list_sink {
 
 /* Adds a response, which fc_response_normalise has written. `url` may be "". Fails with FC_E_BOUND
  * and a message, or with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_price_list_add(struct fc_price_list *list, const char *url,
-                                          struct fc_span json, struct fc_error *error);
+enum fc_err fc_price_list_add(struct fc_price_list *list, const char *url, struct fc_span json,
+                              struct fc_error *error);
 
 /* Takes the first response from `*rest`, which starts as all of `responses`. */
 bool fc_price_list_next(struct fc_span *rest, const char **url, struct fc_span *json);

@@ -8,7 +8,7 @@
  * integers above 2^53 become strings. With `accepts_table`, a CSV file or a workbook becomes an
  * array of objects, whose names are its first row. Fails with FC_E_FORMAT or FC_E_BOUND and a
  * message, or with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_response_normalise(struct fc_span bytes, bool accepts_table,
-                                              struct fc_buf *out, struct fc_error *error);
+enum fc_err fc_response_normalise(struct fc_span bytes, bool accepts_table, struct fc_buf *out,
+                                  struct fc_error *error);
 
 #endif

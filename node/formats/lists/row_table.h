@@ -38,13 +38,12 @@ struct fc_default_cell {
 /* Adds a row. Numbers are rounded to 15 significant digits, and the items of an array are joined.
  * Returns FC_E_FORMAT with a message if it has no usable ID or a value that no cell can hold; or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_row_table_add(struct fc_row_table *table, uint64_t record,
-                                         const struct fc_json_value *row,
-                                         const struct fc_default_cell *defaults,
-                                         struct fc_error *error);
+enum fc_err fc_row_table_add(struct fc_row_table *table, uint64_t record,
+                             const struct fc_json_value *row,
+                             const struct fc_default_cell *defaults, struct fc_error *error);
 
 /* Appends the headings and all rows, so that row i of the table is row i + 2 of the file. For a
  * register, record N is row N + 1. */
-FC_MUST_USE enum fc_err fc_row_table_write(const struct fc_row_table *table, struct fc_buf *out);
+enum fc_err fc_row_table_write(const struct fc_row_table *table, struct fc_buf *out);
 
 #endif

@@ -31,8 +31,7 @@ struct fc_price_change {
  * Unless `dropped` is NULL, it receives the plans and conditions that `after` lacks, as text for a
  * message. If it is NULL, the texts of an ordinary change may be left empty, which is much faster.
  * Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_price_change_find(struct fc_span before, struct fc_span after,
-                                             uint64_t now_ms, struct fc_price_change *out,
-                                             struct fc_buf *dropped);
+enum fc_err fc_price_change_find(struct fc_span before, struct fc_span after, uint64_t now_ms,
+                                 struct fc_price_change *out, struct fc_buf *dropped);
 
 #endif

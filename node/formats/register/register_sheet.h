@@ -70,9 +70,8 @@ struct fc_register_sheet {
 /* Reads a file into `sheet`, which must be finished even after a failure. A bad cell fails only its
  * own line. FC_E_FORMAT or FC_E_BOUND means that the file was refused, and a problem says why. May
  * also return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_register_sheet_read(struct fc_register_sheet *sheet,
-                                               struct fc_span bytes,
-                                               const struct fc_register_sheet_options *options);
+enum fc_err fc_register_sheet_read(struct fc_register_sheet *sheet, struct fc_span bytes,
+                                   const struct fc_register_sheet_options *options);
 void fc_register_sheet_finish(struct fc_register_sheet *sheet);
 
 enum fc_register_severity { FC_REGISTER_ERROR, FC_REGISTER_WARNING, FC_REGISTER_NOTE };
@@ -100,8 +99,7 @@ bool fc_register_sheet_covers(const struct fc_code *wanted, const struct fc_code
 void fc_register_sheet_write_headings(struct fc_table_writer *writer);
 
 /* Appends a row, with `holder` as the text of the holder's cell. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_register_sheet_write_row(struct fc_table_writer *writer,
-                                                    const struct fc_register_row *row,
-                                                    const char *holder);
+enum fc_err fc_register_sheet_write_row(struct fc_table_writer *writer,
+                                        const struct fc_register_row *row, const char *holder);
 
 #endif

@@ -20,12 +20,11 @@ struct fc_exported_offer {
 };
 
 /* Appends one line. May return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported,
-                                                struct fc_buf *out);
+enum fc_err fc_exported_offer_write(const struct fc_exported_offer *exported, struct fc_buf *out);
 
 /* Parses one line. `out` borrows from `*tree`, which the caller frees in any case. A malformed line
  * sets `out->error`. Returns FC_E_MISSING if this is not a line of an export, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_exported_offer_read(struct fc_span line, struct fc_json_value **tree,
-                                               struct fc_exported_offer *out);
+enum fc_err fc_exported_offer_read(struct fc_span line, struct fc_json_value **tree,
+                                   struct fc_exported_offer *out);
 
 #endif

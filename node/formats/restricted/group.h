@@ -33,27 +33,25 @@ struct fc_restricted_group {
  * not `members` lists its key, and counts towards the limit. Returns FC_E_BOUND for too many
  * members or keys; FC_E_ARG for a missing key or name, an unusable reading key, or a place that is
  * not a group's; or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
-                                                 const struct fc_restricted_place *place,
-                                                 const struct fc_box_key *provider,
-                                                 const struct fc_restricted_seed *seed,
-                                                 struct fc_buf *out, struct fc_error *error);
+enum fc_err fc_restricted_group_seal(const struct fc_restricted_group *group,
+                                     const struct fc_restricted_place *place,
+                                     const struct fc_box_key *provider,
+                                     const struct fc_restricted_seed *seed, struct fc_buf *out,
+                                     struct fc_error *error);
 
 /* Decrypts the entry with a member's secret reading key, and fills in only `keys` and `key_count`.
  * `group` is zeroed after an error. */
-FC_MUST_USE enum fc_err fc_restricted_group_open(struct fc_span document,
-                                                 const struct fc_restricted_place *place,
-                                                 const struct fc_box_key *reader,
-                                                 struct fc_restricted_group *group,
-                                                 struct fc_error *error);
+enum fc_err fc_restricted_group_open(struct fc_span document,
+                                     const struct fc_restricted_place *place,
+                                     const struct fc_box_key *reader,
+                                     struct fc_restricted_group *group, struct fc_error *error);
 
 /* Decrypts the entry with the provider's secret reading key, and fills in all of `group`. Returns
  * FC_E_DENIED for any key but the one that sealed the entry. */
-FC_MUST_USE enum fc_err fc_restricted_group_recover(struct fc_span document,
-                                                    const struct fc_restricted_place *place,
-                                                    const struct fc_box_key *provider,
-                                                    struct fc_restricted_group *group,
-                                                    struct fc_error *error);
+enum fc_err fc_restricted_group_recover(struct fc_span document,
+                                        const struct fc_restricted_place *place,
+                                        const struct fc_box_key *provider,
+                                        struct fc_restricted_group *group, struct fc_error *error);
 
 /* Wipes the group and frees `keys` and `members`, which are from malloc or NULL. */
 void fc_restricted_group_finish(struct fc_restricted_group *group);

@@ -20,8 +20,8 @@ struct fc_jwa_wrapped {
 bool fc_jwa_point_valid(const struct fc_key *point);
 
 /* X25519 (RFC 7748). FC_E_ARG for a point that is not valid. */
-FC_MUST_USE enum fc_err fc_jwa_agree(const struct fc_box_key *secret, const struct fc_key *point,
-                                     struct fc_jwa_key *shared);
+enum fc_err fc_jwa_agree(const struct fc_box_key *secret, const struct fc_key *point,
+                         struct fc_jwa_key *shared);
 
 /* Concat KDF with SHA-256 (RFC 7518, section 4.6.2). */
 struct fc_jwa_kdf {
@@ -33,13 +33,12 @@ void fc_jwa_derive(const struct fc_jwa_key *shared, const struct fc_jwa_kdf *kdf
                    struct fc_jwa_key *key);
 
 /* Encrypts `key` with the key-encryption key `kek`, using AES Key Wrap (RFC 3394). */
-FC_MUST_USE enum fc_err fc_jwa_wrap(const uint8_t kek[FC_JWA_KEY_BYTES],
-                                    const struct fc_jwa_key *key, struct fc_jwa_wrapped *wrapped);
+enum fc_err fc_jwa_wrap(const uint8_t kek[FC_JWA_KEY_BYTES], const struct fc_jwa_key *key,
+                        struct fc_jwa_wrapped *wrapped);
 
 /* Unwraps the first of `wrapped` that was made with `kek`. Returns FC_E_DENIED if none was. */
-FC_MUST_USE enum fc_err fc_jwa_unwrap(const uint8_t kek[FC_JWA_KEY_BYTES],
-                                      const struct fc_jwa_wrapped *wrapped, size_t count,
-                                      struct fc_jwa_key *key);
+enum fc_err fc_jwa_unwrap(const uint8_t kek[FC_JWA_KEY_BYTES], const struct fc_jwa_wrapped *wrapped,
+                          size_t count, struct fc_jwa_key *key);
 
 /* AES-256-GCM, in place, of at most INT_MAX bytes. */
 struct fc_jwa_gcm {
@@ -48,11 +47,11 @@ struct fc_jwa_gcm {
     struct fc_span aad;
 };
 
-FC_MUST_USE enum fc_err fc_jwa_encrypt(const struct fc_jwa_key *key, struct fc_jwa_gcm *gcm,
-                                       uint8_t *data, size_t len);
+enum fc_err fc_jwa_encrypt(const struct fc_jwa_key *key, struct fc_jwa_gcm *gcm, uint8_t *data,
+                           size_t len);
 
 /* FC_E_SIGNATURE if the tag is wrong. `data` is wiped after an error. */
-FC_MUST_USE enum fc_err fc_jwa_decrypt(const struct fc_jwa_key *key, const struct fc_jwa_gcm *gcm,
-                                       uint8_t *data, size_t len);
+enum fc_err fc_jwa_decrypt(const struct fc_jwa_key *key, const struct fc_jwa_gcm *gcm,
+                           uint8_t *data, size_t len);
 
 #endif

@@ -36,16 +36,14 @@ struct fc_jwe_message {
 
 /* Appends a JWE for one recipient with the key-encryption key `kek`. After FC_E_NOMEM, nothing has
  * been appended. */
-FC_MUST_USE enum fc_err fc_jwe_write_a256kw(const struct fc_jwe_message *message,
-                                            const uint8_t kek[FC_JWA_KEY_BYTES],
-                                            const uint8_t kid[FC_JWE_KID_BYTES],
-                                            struct fc_buf *out);
+enum fc_err fc_jwe_write_a256kw(const struct fc_jwe_message *message,
+                                const uint8_t kek[FC_JWA_KEY_BYTES],
+                                const uint8_t kid[FC_JWE_KID_BYTES], struct fc_buf *out);
 
 /* Like fc_jwe_write_a256kw, for `count` public keys. Dummy recipients fill the list up to `slots`,
  * and its order reveals nothing. Returns FC_E_ARG for a key that is not valid. */
-FC_MUST_USE enum fc_err fc_jwe_write_ecdh(const struct fc_jwe_message *message,
-                                          const struct fc_key *readers, size_t count, size_t slots,
-                                          struct fc_buf *out);
+enum fc_err fc_jwe_write_ecdh(const struct fc_jwe_message *message, const struct fc_key *readers,
+                              size_t count, size_t slots, struct fc_buf *out);
 
 /* A parsed JWE. It borrows from its text. */
 struct fc_jwe {
@@ -61,20 +59,20 @@ struct fc_jwe {
 };
 
 /* May return FC_E_FORMAT or FC_E_NOMEM. Call fc_jwe_finish in any case. */
-FC_MUST_USE enum fc_err fc_jwe_parse(struct fc_span text, enum fc_jwe_alg alg,
-                                     size_t recipients_max, struct fc_jwe *jwe);
+enum fc_err fc_jwe_parse(struct fc_span text, enum fc_jwe_alg alg, size_t recipients_max,
+                         struct fc_jwe *jwe);
 void fc_jwe_finish(struct fc_jwe *jwe);
 
 /* Derives the key-encryption key from one party's secret key and the other party's public key,
  * `point`. Returns FC_E_ARG if that is invalid. */
-FC_MUST_USE enum fc_err fc_jwe_agree(const struct fc_box_key *secret, const struct fc_key *point,
-                                     struct fc_jwa_key *kek);
+enum fc_err fc_jwe_agree(const struct fc_box_key *secret, const struct fc_key *point,
+                         struct fc_jwa_key *kek);
 
 /* Decrypts into the empty buffer `plain`, which stays empty after an error. Returns FC_E_DENIED if
  * `kek` belongs to no recipient, and FC_E_SIGNATURE if the tag or the content key is wrong. May
  * also return FC_E_FORMAT or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_jwe_decrypt(const struct fc_jwe *jwe,
-                                       const uint8_t kek[FC_JWA_KEY_BYTES], struct fc_buf *plain);
+enum fc_err fc_jwe_decrypt(const struct fc_jwe *jwe, const uint8_t kek[FC_JWA_KEY_BYTES],
+                           struct fc_buf *plain);
 
 /* Wipes and frees a buffer. */
 void fc_jwe_plain_finish(struct fc_buf *plain);

@@ -19,12 +19,11 @@ void fc_plaintext_write_header(struct fc_buf *plain, const struct fc_restricted_
 
 /* Appends zeros until the length is `bytes`. Returns FC_E_NOMEM if this or an earlier append
  * failed. */
-FC_MUST_USE enum fc_err fc_plaintext_pad(struct fc_buf *plain, size_t bytes);
+enum fc_err fc_plaintext_pad(struct fc_buf *plain, size_t bytes);
 
 /* Parses the JWE of an offer or a group and checks its `id`. Call fc_jwe_finish in any case. */
-FC_MUST_USE enum fc_err fc_plaintext_parse_jwe(struct fc_span document,
-                                               const struct fc_restricted_place *place,
-                                               enum fc_restricted_kind kind, struct fc_jwe *jwe);
+enum fc_err fc_plaintext_parse_jwe(struct fc_span document, const struct fc_restricted_place *place,
+                                   enum fc_restricted_kind kind, struct fc_jwe *jwe);
 
 /* Initialises `in` and reads the version and the place. A different place makes `in` fail with
  * FC_E_SIGNATURE. */
@@ -33,7 +32,7 @@ void fc_plaintext_read_header(struct fc_unpack *in, struct fc_span plain,
 
 /* Returns FC_OK if `in` has not failed and only zeros follow, else FC_E_SIGNATURE or
  * FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_plaintext_check_end(const struct fc_unpack *in);
+enum fc_err fc_plaintext_check_end(const struct fc_unpack *in);
 
 /* Sets `error` to the message for `err`, and returns `err`. */
 enum fc_err fc_plaintext_set_error(struct fc_error *error, enum fc_err err);

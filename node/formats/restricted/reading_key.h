@@ -6,12 +6,12 @@
 #include "node/formats/restricted/restricted.h"
 
 /* Appends the document; equal keys give equal bytes. May return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_reading_key_entry_write(const struct fc_key *key, struct fc_buf *out);
+enum fc_err fc_reading_key_entry_write(const struct fc_key *key, struct fc_buf *out);
 
 /* Parses the entry's document. Encryption never rejects a key that is accepted here. Returns
  * FC_E_FORMAT if the document is malformed or the key is a point of low order, or FC_E_NOMEM. `key`
  * is zeroed after an error. */
-FC_MUST_USE enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *key,
-                                                   struct fc_error *error);
+enum fc_err fc_reading_key_entry_parse(struct fc_span document, struct fc_key *key,
+                                       struct fc_error *error);
 
 #endif

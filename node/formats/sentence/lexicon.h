@@ -64,7 +64,7 @@ struct fc_lexicon_matches {
 
 /* Builds the lexicon on the first call. The other functions find nothing if it returns
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_lexicon_load(void);
+enum fc_err fc_lexicon_load(void);
 
 /* Finds the phrases of all languages that `tokens` start with. */
 void fc_lexicon_find(const struct fc_token *tokens, size_t count, struct fc_lexicon_matches *out);

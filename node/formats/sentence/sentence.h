@@ -75,8 +75,7 @@ struct fc_sentence {
 
 /* The result depends only on the request and on what the lookups find. Returns FC_E_NOMEM, or the
  * error of a lookup. Call fc_sentence_finish in either case. */
-FC_MUST_USE enum fc_err fc_interpret(const struct fc_sentence_request *request,
-                                     struct fc_sentence *out);
+enum fc_err fc_interpret(const struct fc_sentence_request *request, struct fc_sentence *out);
 void fc_sentence_finish(struct fc_sentence *sentence);
 
 /* Whether it has a part of this kind. */

@@ -65,7 +65,7 @@ void fc_sheet_model_load(struct fc_sheet_model *model, const char *key,
 
 /* Replaces `out` with the entry as JSON-LD. Returns FC_E_FORMAT or FC_E_BOUND if a value is not
  * valid RDF. */
-FC_MUST_USE enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *out);
+enum fc_err fc_sheet_model_write(struct fc_sheet_model *model, struct fc_buf *out);
 
 /* Returns zeroed memory that the model owns, or NULL if memory ran out. */
 void *fc_sheet_alloc(struct fc_sheet_model *model, size_t size);

@@ -202,10 +202,10 @@ bool fc_sheet_has_heading_row(const struct fc_workbook *book);
 
 /* Fills `layouts` and `slots`. Returns FC_E_FORMAT or FC_E_BOUND after reporting the problem, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading);
+enum fc_err fc_sheet_find_layouts(struct fc_sheet_reading *reading);
 
 /* Fills `groups` and gives each its key. Returns the sink's errors, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading);
+enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading);
 
 /* Returns the key of the offer with this ID. The model owns it. */
 const char *fc_sheet_key_of_id(struct fc_sheet_reading *reading, const char *id);
@@ -223,8 +223,8 @@ bool fc_sheet_fingerprint_rows(struct fc_sheet_reading *reading, const struct fc
 
 /* Applies an offer's rows to its entry and calls the sink. Returns the sink's errors, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
-                                            const struct fc_sheet_group *group);
+enum fc_err fc_sheet_read_offer(struct fc_sheet_reading *reading,
+                                const struct fc_sheet_group *group);
 
 /* Applies the offer's rows without reporting their problems. Returns whether there was no error. */
 typedef bool fc_sheet_trial(struct fc_sheet_reading *reading);

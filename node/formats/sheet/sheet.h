@@ -113,8 +113,8 @@ bool fc_sheet_is(struct fc_span bytes);
 /* Reads all offers and passes them to the sink. A bad cell fails only its own offer. FC_E_FORMAT or
  * FC_E_BOUND means that the whole file was refused before any offer, and a problem says why. Also
  * returns FC_E_NOMEM and the sink's errors. */
-FC_MUST_USE enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *options,
-                                      const struct fc_sheet_sink *sink);
+enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_sheet_options *options,
+                          const struct fc_sheet_sink *sink);
 
 /* Whether a document was created from a row. */
 bool fc_sheet_created_document(struct fc_span document);
@@ -124,9 +124,9 @@ bool fc_sheet_listed_document(struct fc_span document);
 
 /* Writes the member "differences": the columns in which two versions of an entry differ. Fails only
  * with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
-                                                  const struct fc_span versions[2],
-                                                  const struct fc_sheet_locale *locale);
+enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
+                                      const struct fc_span versions[2],
+                                      const struct fc_sheet_locale *locale);
 
 /* Writes "columns": the template's headings, and the properties that they stand for. */
 void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *locale);
@@ -135,14 +135,13 @@ enum fc_sheet_format { FC_SHEET_CSV, FC_SHEET_XLSX };
 
 /* Appends an empty sheet with headings in one of the EU's 24 languages, such as "pl", or in English
  * if `language` is NULL. Returns FC_E_ARG for any other language, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language,
-                                          struct fc_buf *out);
+enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language,
+                              struct fc_buf *out);
 
 /* Collects entries and writes them as a sheet. Importing that sheet unedited changes nothing. In
  * XLSX, simple prices are numbers and empty columns are hidden. */
 struct fc_sheet_export;
-FC_MUST_USE enum fc_err fc_sheet_export_create(enum fc_sheet_format format,
-                                               struct fc_sheet_export **export);
+enum fc_err fc_sheet_export_create(enum fc_sheet_format format, struct fc_sheet_export **export);
 void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
 
 /* Entries that are added after this call get local names and numbers. */
@@ -151,13 +150,12 @@ void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_
 /* Adds an entry with its version, and copies what it needs. A very large dataset keeps
  * distributions in further entries, called parts. Such a dataset gets one row without
  * distributions, and its parts get no rows. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export,
-                                            const struct fc_hash *participant, const char *key,
-                                            uint64_t version, struct fc_span document);
+enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_hash *participant,
+                                const char *key, uint64_t version, struct fc_span document);
 
 /* Appends the sheet to `out`. Fails like fc_sheet_template, or with FC_E_BOUND if there are more
  * rows than a worksheet holds. */
-FC_MUST_USE enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, const char *language,
-                                              struct fc_buf *out);
+enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, const char *language,
+                                  struct fc_buf *out);
 
 #endif

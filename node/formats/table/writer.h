@@ -32,7 +32,6 @@ void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cell
 
 /* Appends the file to `out` and frees the writer's memory. `columns` is the number of columns in
  * the table. Returns FC_E_BOUND if there are too many rows or columns, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns,
-                                            struct fc_buf *out);
+enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns, struct fc_buf *out);
 
 #endif

@@ -43,7 +43,6 @@ struct fc_package_part {
 
 /* Appends a zip file to `out`. The same parts always give the same bytes. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_package_write(const struct fc_package_part *parts, size_t count,
-                                         struct fc_buf *out);
+enum fc_err fc_package_write(const struct fc_package_part *parts, size_t count, struct fc_buf *out);
 
 #endif

@@ -9,12 +9,12 @@
 #include "store/model/document/json_members.h"
 
 /* Creates an empty set of trusted root certificates. */
-FC_MUST_USE enum fc_err fc_roots_create(struct fc_roots **roots);
+enum fc_err fc_roots_create(struct fc_roots **roots);
 void fc_roots_destroy(struct fc_roots *roots); /* NULL is fine */
 
 /* Adds the certificates in a file: any number in PEM, or one in DER. Returns FC_E_FORMAT if it has
  * none, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file);
+enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file);
 
 struct fc_certificates { /* as attached to a key or signature */
     /* each certificate in DER, starting with that of the key itself */

@@ -196,8 +196,8 @@ struct fc_credential_resolver {
 
 /* FC_OK with the verdict, whatever the bytes are; FC_E_NOMEM, and errors of the resolver. Bytes
  * that are no document are unsigned. `resolver` NULL: no DID document is at hand. */
-FC_MUST_USE enum fc_err fc_credential_check(struct fc_span bytes,
-                                            const struct fc_credential_resolver *resolver,
-                                            uint64_t now_ms, struct fc_credential *out);
+enum fc_err fc_credential_check(struct fc_span bytes,
+                                const struct fc_credential_resolver *resolver,
+                                uint64_t now_ms, struct fc_credential *out);
 
 #endif

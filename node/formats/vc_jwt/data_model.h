@@ -29,8 +29,7 @@ typedef void fc_data_model_report(void *ctx, const struct fc_data_model_problem 
 
 /* Reports each problem of the credentials and presentations in a JSON document or JWT. Other
  * documents, and bytes that cannot be parsed, have none. May return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_data_model_check(struct fc_span bytes, fc_data_model_report *report,
-                                            void *ctx);
+enum fc_err fc_data_model_check(struct fc_span bytes, fc_data_model_report *report, void *ctx);
 
 /* Parses a credential's date and time to Unix milliseconds. Returns false if it is invalid or
  * before 1970. */

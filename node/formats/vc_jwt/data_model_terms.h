@@ -10,7 +10,7 @@
  * Returns FC_E_FORMAT if the definitions are not valid JSON-LD, FC_E_GAP if a type does not expand
  * to a URL, or FC_E_NOMEM. Returns FC_OK without checking if there are no inline definitions, or if
  * the credential also names a context that is not built in. */
-FC_MUST_USE enum fc_err fc_data_model_check_terms(const struct fc_json_view *contexts,
-                                                  const struct fc_json_view *types);
+enum fc_err fc_data_model_check_terms(const struct fc_json_view *contexts,
+                                      const struct fc_json_view *types);
 
 #endif

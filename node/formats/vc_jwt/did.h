@@ -22,20 +22,20 @@ struct fc_did_key {
 void fc_did_key_finish(struct fc_did_key *key);
 
 /* A key as a JSON Web Key says it (RFC 7517). Errors as below. */
-FC_MUST_USE enum fc_err fc_did_jwk_key(const struct fc_json_view *jwk, struct fc_did_key *out);
+enum fc_err fc_did_jwk_key(const struct fc_json_view *jwk, struct fc_did_key *out);
 /* Whether the identifier holds its key itself. */
 bool fc_did_is_self_contained(const char *did);
 /* The key of such an identifier. `key_id`: what the signature names, or NULL. */
-FC_MUST_USE enum fc_err fc_did_self_key(const char *did, const char *key_id,
-                                        struct fc_did_key *out);
+enum fc_err fc_did_self_key(const char *did, const char *key_id,
+                            struct fc_did_key *out);
 /* The key `key_id` (a DID URL, a fragment, a bare name; NULL where there is but one) of a document.
  * FC_E_JSON: no document of this DID; FC_E_MISSING: no such key in it; FC_E_DENIED: the document
  * does not let it sign this; FC_E_ARG: the document has no assertionMethod, and lists the key for
  * another purpose; FC_E_FORMAT: no key that is known here; FC_E_BOUND; FC_E_REVOKED: its
  * secret half stands beside it; FC_E_NOMEM. The same of fc_did_self_key. */
-FC_MUST_USE enum fc_err fc_did_document_key(struct fc_span document, const char *did,
-                                            const char *key_id, enum fc_did_use use,
-                                            struct fc_did_key *out);
+enum fc_err fc_did_document_key(struct fc_span document, const char *did,
+                                const char *key_id, enum fc_did_use use,
+                                struct fc_did_key *out);
 
 /* Multibase base58btc decoder, for Data Integrity keys and signatures: a "z" followed by the bytes
  * as a base 58 number. */

@@ -30,29 +30,29 @@ enum {
 
 struct fc_jose_key;
 /* FC_E_FORMAT: no such key; FC_E_BOUND: an RSA key of a size that is not taken; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_jose_key_ed25519(struct fc_span x, struct fc_jose_key **key);
+enum fc_err fc_jose_key_ed25519(struct fc_span x, struct fc_jose_key **key);
 /* A point as SEC 1 writes it: 65 bytes, or 33 compressed. */
-FC_MUST_USE enum fc_err fc_jose_key_p256(struct fc_span point, struct fc_jose_key **key);
+enum fc_err fc_jose_key_p256(struct fc_span point, struct fc_jose_key **key);
 /* 97 bytes, or 49 compressed. */
-FC_MUST_USE enum fc_err fc_jose_key_p384(struct fc_span point, struct fc_jose_key **key);
+enum fc_err fc_jose_key_p384(struct fc_span point, struct fc_jose_key **key);
 /* 133 bytes, or 67 compressed. */
-FC_MUST_USE enum fc_err fc_jose_key_p521(struct fc_span point, struct fc_jose_key **key);
+enum fc_err fc_jose_key_p521(struct fc_span point, struct fc_jose_key **key);
 /* The algorithm that goes with a key: of one of RSA, which all of its kind do, PS256. */
 enum fc_jose_alg fc_jose_key_alg(const struct fc_jose_key *key);
 /* Big-endian numbers. */
-FC_MUST_USE enum fc_err fc_jose_key_rsa(struct fc_span n, struct fc_span e,
-                                        struct fc_jose_key **key);
+enum fc_err fc_jose_key_rsa(struct fc_span n, struct fc_span e,
+                            struct fc_jose_key **key);
 void fc_jose_key_destroy(struct fc_jose_key *key); /* NULL is fine */
 
 /* FC_OK: the signature is right. FC_E_DENIED: the algorithm does not belong to this kind of key;
  * FC_E_SIGNATURE; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_jose_verify(const struct fc_jose_key *key, enum fc_jose_alg alg,
-                                       struct fc_span signed_bytes, struct fc_span signature);
+enum fc_err fc_jose_verify(const struct fc_jose_key *key, enum fc_jose_alg alg,
+                           struct fc_span signed_bytes, struct fc_span signature);
 
 /* Tells a key from all others, whatever it is called. All zero: out of memory. */
 struct fc_hash fc_jose_key_hash(const struct fc_jose_key *key);
 /* Appends the key in DER (SubjectPublicKeyInfo, RFC 5280). FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_jose_key_write_der(const struct fc_jose_key *key, struct fc_buf *out);
+enum fc_err fc_jose_key_write_der(const struct fc_jose_key *key, struct fc_buf *out);
 /* Whether a public key in DER (SubjectPublicKeyInfo, RFC 5280) is this very one. */
 bool fc_jose_key_is(const struct fc_jose_key *key, struct fc_span der);
 

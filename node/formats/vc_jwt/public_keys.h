@@ -20,11 +20,11 @@ struct fc_public_keys {
  * - public keys in PEM;
  * - a certificate chain in PEM, from which only the first certificate's key is taken.
  * A file with a private key, or with no key, is refused. */
-FC_MUST_USE enum fc_err fc_public_keys_of_file(const struct fc_public_keys *keys,
-                                               struct fc_span file, const char *did);
+enum fc_err fc_public_keys_of_file(const struct fc_public_keys *keys, struct fc_span file,
+                                   const char *did);
 
 /* The key in a did:key or did:jwk. */
-FC_MUST_USE enum fc_err fc_public_keys_of_did(const struct fc_public_keys *keys, const char *did);
+enum fc_err fc_public_keys_of_did(const struct fc_public_keys *keys, const char *did);
 
 /* Whether signatures can be verified with this JWK. */
 bool fc_public_key_is_usable(const struct fc_json_view *jwk);

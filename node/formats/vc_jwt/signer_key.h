@@ -20,9 +20,9 @@ struct fc_signer {
  * checks its certificates. Otherwise leaves `key->key` NULL and sets a verdict in `credential` that
  * gives the reason. Both cases return FC_OK. The errors are FC_E_NOMEM and those of the
  * resolver. */
-FC_MUST_USE enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
-                                      const struct fc_signer *signer,
-                                      struct fc_credential *credential, struct fc_did_key *key);
+enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
+                          const struct fc_signer *signer, struct fc_credential *credential,
+                          struct fc_did_key *key);
 
 /* Verifies that `certificates` are a chain for `key`, and stores the result in `credential->chain`.
  * This replaces any earlier result, so a chain attached to the signature can override the key's
@@ -33,8 +33,8 @@ void fc_signer_verify_certificates(const struct fc_credential_resolver *resolver
 
 /* Verifies a signature over these bytes and sets the credential's verdict. `credential->algorithm`
  * must name the algorithm. May return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_signer_check(const struct fc_did_key *key, enum fc_jose_alg alg,
-                                        struct fc_span signed_bytes, struct fc_span signature,
-                                        struct fc_credential *credential);
+enum fc_err fc_signer_check(const struct fc_did_key *key, enum fc_jose_alg alg,
+                            struct fc_span signed_bytes, struct fc_span signature,
+                            struct fc_credential *credential);
 
 #endif

@@ -21,7 +21,7 @@ struct fc_vc_token {
 /* Parses a token, which borrows from `text`. Returns FC_E_JSON, FC_E_FORMAT or FC_E_BOUND if it
  * cannot be parsed, FC_E_DENIED or FC_E_UNKNOWN for invalid disclosures
  * (store/model/document/sd_jwt.h), or FC_E_NOMEM. Close the token even on error. */
-FC_MUST_USE enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token);
+enum fc_err fc_token_open(struct fc_span text, struct fc_vc_token *token);
 void fc_token_close(struct fc_vc_token *token);
 
 /* Returns the id of an issuer, holder or key: the string itself, the object's id, or NULL. */
@@ -34,8 +34,7 @@ void fc_token_asked(const struct fc_json_view *payload, const struct fc_credenti
 
 /* Verifies the token's header, issuer and signature, and returns FC_OK with the verdict in
  * `credential`. May return FC_E_NOMEM or the resolver's errors. */
-FC_MUST_USE enum fc_err fc_token_judge(struct fc_vc_token *token,
-                                       const struct fc_credential_resolver *resolver,
-                                       struct fc_credential *credential);
+enum fc_err fc_token_judge(struct fc_vc_token *token, const struct fc_credential_resolver *resolver,
+                           struct fc_credential *credential);
 
 #endif

@@ -29,12 +29,11 @@ void fc_standing_destroy(struct fc_standing_lists *lists); /* NULL is fine */
  * list then counts only if the same key also signed the credential.
  *
  * May return FC_E_NOMEM or the errors of the fc_standing_source. */
-FC_MUST_USE enum fc_err fc_standing_judge(struct fc_standing_lists *lists,
-                                          const struct fc_document_fact *facts, uint32_t count,
-                                          struct fc_credential *out);
+enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_document_fact *facts,
+                              uint32_t count, struct fc_credential *out);
 
 /* Sets `out->standing` in the same way, from the document itself and without a shared cache. */
-FC_MUST_USE enum fc_err fc_standing_check(const struct fc_standing_source *source,
-                                          struct fc_span document, struct fc_credential *out);
+enum fc_err fc_standing_check(const struct fc_standing_source *source, struct fc_span document,
+                              struct fc_credential *out);
 
 #endif

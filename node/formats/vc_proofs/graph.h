@@ -27,8 +27,8 @@ struct fc_graph_options {
  *
  * FC_E_FORMAT means that the document is not JSON-LD or has no statements. May also return
  * FC_E_BOUND, FC_E_NOMEM or FC_E_IO. */
-FC_MUST_USE enum fc_err fc_graph_canonical(const struct fc_json_view *document,
-                                           const struct fc_graph_options *options,
-                                           struct fc_buf *out, struct fc_buf *gap);
+enum fc_err fc_graph_canonical(const struct fc_json_view *document,
+                               const struct fc_graph_options *options, struct fc_buf *out,
+                               struct fc_buf *gap);
 
 #endif

@@ -56,23 +56,19 @@ const struct fc_suite *fc_suite_of(const struct fc_json_view *proof);
  * - FC_E_UNKNOWN, FC_E_CORRUPT: the context in `verifier->gap` is unavailable or invalid.
  * - FC_E_GAP: no context defines the part in `verifier->gap`.
  * - FC_E_BOUND, FC_E_NOMEM, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_suite_signed_bytes(struct fc_proofs *verifier,
-                                              const struct fc_suite *suite,
-                                              const struct fc_json_view *proof, bool sha384,
-                                              struct fc_buf *out);
+enum fc_err fc_suite_signed_bytes(struct fc_proofs *verifier, const struct fc_suite *suite,
+                                  const struct fc_json_view *proof, bool sha384,
+                                  struct fc_buf *out);
 
 /* Like fc_suite_signed_bytes, but appends only the hash of the document. */
-FC_MUST_USE enum fc_err fc_suite_document_hash(struct fc_proofs *verifier,
-                                               const struct fc_suite *suite,
-                                               const struct fc_json_view *proof, bool sha384,
-                                               struct fc_buf *out);
+enum fc_err fc_suite_document_hash(struct fc_proofs *verifier, const struct fc_suite *suite,
+                                   const struct fc_json_view *proof, bool sha384,
+                                   struct fc_buf *out);
 
 /* Verifies a JsonWebSignature2020 proof and sets the verdict. Errors are those of
  * fc_suite_signed_bytes. */
-FC_MUST_USE enum fc_err fc_proofs_check_jws(struct fc_proofs *verifier,
-                                            const struct fc_suite *suite,
-                                            const struct fc_json_view *proof,
-                                            const struct fc_did_key *key,
-                                            struct fc_credential *verdict);
+enum fc_err fc_proofs_check_jws(struct fc_proofs *verifier, const struct fc_suite *suite,
+                                const struct fc_json_view *proof, const struct fc_did_key *key,
+                                struct fc_credential *verdict);
 
 #endif

@@ -19,15 +19,14 @@ enum { FC_PROOFS_MAX = 8 }; /* per document */
  * documents. Either may be NULL.
  *
  * Returns FC_OK whatever the verdict is. The errors are FC_E_NOMEM and those of the resolver. */
-FC_MUST_USE enum fc_err fc_proofs_check(struct fc_span document,
-                                        const struct fc_credential_asked *asked,
-                                        const struct fc_credential_resolver *resolver,
-                                        struct fc_credential *out);
+enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_asked *asked,
+                            const struct fc_credential_resolver *resolver,
+                            struct fc_credential *out);
 
 /* Like fc_proofs_check, with the required domain and challenge taken from the resolver; for use as
  * its `proofs` callback. */
-FC_MUST_USE enum fc_err fc_proofs_check_found(struct fc_span document,
-                                              const struct fc_credential_resolver *resolver,
-                                              struct fc_credential *out);
+enum fc_err fc_proofs_check_found(struct fc_span document,
+                                  const struct fc_credential_resolver *resolver,
+                                  struct fc_credential *out);
 
 #endif

@@ -28,7 +28,7 @@ struct fc_standing_source {
 
 /* Decodes a list's "encodedList" into an empty buffer, with or without (as in the draft) a
  * Multibase prefix. May return FC_E_FORMAT or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits);
+enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits);
 
 /* Returns the start of a list's validity, or 0 if it states none or the document is no status list.
  * The signature is not checked. */
@@ -38,9 +38,8 @@ void fc_status_list_finish(struct fc_status_list *list);
 
 /* Finds the issuer's newest list under that URL; if there is none, `list->gap` says why. The caller
  * finishes `list`. May return FC_E_NOMEM or the source's errors. */
-FC_MUST_USE enum fc_err fc_status_list_find(const struct fc_standing_source *source,
-                                            const char *address, const char *issuer,
-                                            struct fc_status_list *list);
+enum fc_err fc_status_list_find(const struct fc_standing_source *source, const char *address,
+                                const char *issuer, struct fc_status_list *list);
 
 /* Sets `*set` to the bit at `index`, counting from each byte's most significant bit. `suspension`
  * says whether the caller asks about suspension or about revocation. Returns false if the list is

@@ -15,8 +15,7 @@ void fc_duplicates_destroy(struct fc_duplicates *index); /* accepts NULL */
 
 /* Adds a pending application or certificate, and ignores other records. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_duplicates_add(struct fc_duplicates *index,
-                                          const struct fc_record *record);
+enum fc_err fc_duplicates_add(struct fc_duplicates *index, const struct fc_record *record);
 
 /* Appends a line to `out` for each other participant that has the same name, URL, DID or key as
  * this application or certificate. Values that a renewal leaves unchanged are not compared. Unless

@@ -30,9 +30,8 @@ void fc_claims_init_caller(const struct fc_config_oidc *config, const struct fc_
 
 /* Adds the name, e-mail address and roles of a token or a UserInfo response to `caller`. Returns
  * FC_E_BOUND if they name too many participants. */
-FC_MUST_USE enum fc_err fc_claims_apply(const struct fc_config_oidc *config,
-                                        const struct fc_json_view *claims,
-                                        struct fc_caller *caller);
+enum fc_err fc_claims_apply(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                            struct fc_caller *caller);
 
 /* Whether the name, the e-mail address and every claim that the configuration uses are there. */
 bool fc_claims_are_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims);

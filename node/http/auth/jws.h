@@ -19,7 +19,7 @@ struct fc_jwks { /* all zero is empty */
 /* Parses a key set, skipping keys that cannot verify signatures. Returns FC_E_MISSING if no key is
  * usable, FC_E_BOUND if there are too many, FC_E_JSON or FC_E_NOMEM. Call fc_jwks_finish even after
  * an error. */
-FC_MUST_USE enum fc_err fc_jwks_read(struct fc_span text, struct fc_jwks *set);
+enum fc_err fc_jwks_read(struct fc_span text, struct fc_jwks *set);
 void fc_jwks_finish(struct fc_jwks *set);
 
 /* A parsed token. Nothing in it can be trusted until fc_jws_verify has succeeded. */
@@ -34,11 +34,11 @@ struct fc_jws {
 /* Parses the compact form without verifying it; `text` is borrowed. Returns FC_E_NOMEM, or
  * FC_E_FORMAT if the token is malformed, uses "none", HMAC or critical extensions, or is neither an
  * ID token nor an access token. Call fc_jws_finish even after an error. */
-FC_MUST_USE enum fc_err fc_jws_parse(struct fc_span text, struct fc_jws *jws);
+enum fc_err fc_jws_parse(struct fc_span text, struct fc_jws *jws);
 void fc_jws_finish(struct fc_jws *jws);
 
 /* Returns FC_E_SIGNATURE unless a key of the set signed the token. */
-FC_MUST_USE enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set);
+enum fc_err fc_jws_verify(const struct fc_jws *jws, const struct fc_jwks *set);
 
 /* Returns the member `name` of a JSON object. The result is empty if the member is absent or not a
  * string, or if `object` is NULL. */

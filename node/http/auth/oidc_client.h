@@ -13,9 +13,8 @@ struct fc_oidc;
 
 /* Reads the client secret, but sends no request. `config` and `log` must outlive the client.
  * Returns FC_E_NOMEM, or an error of reading the secret's file, with a message in `error`. */
-FC_MUST_USE enum fc_err fc_oidc_create(const struct fc_config_oidc *config,
-                                       const struct fc_home *home, const struct fc_log *log,
-                                       struct fc_oidc **oidc, struct fc_error *error);
+enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_home *home,
+                           const struct fc_log *log, struct fc_oidc **oidc, struct fc_error *error);
 void fc_oidc_stop(struct fc_oidc *oidc);    /* aborts requests; accepts NULL */
 void fc_oidc_destroy(struct fc_oidc *oidc); /* accepts NULL */
 
@@ -38,19 +37,19 @@ struct fc_oidc_login {
 
 /* Appends the URL at which the user signs in, and a NUL. Returns FC_E_IO if the provider's metadata
  * has not been fetched, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *login,
-                                          struct fc_buf *url);
+enum fc_err fc_oidc_login_url(struct fc_oidc *oidc, const struct fc_oidc_login *login,
+                              struct fc_buf *url);
 
 /* Blocks. Exchanges an authorization code for the user's identity and roles. On any error, `error`
  * tells the operator why. */
-FC_MUST_USE enum fc_err fc_oidc_redeem_code(struct fc_oidc *oidc, const struct fc_oidc_login *login,
-                                            struct fc_span code, struct fc_caller *caller,
-                                            char error[FC_OIDC_ERROR_BYTES]);
+enum fc_err fc_oidc_redeem_code(struct fc_oidc *oidc, const struct fc_oidc_login *login,
+                                struct fc_span code, struct fc_caller *caller,
+                                char error[FC_OIDC_ERROR_BYTES]);
 
 /* Checks a bearer JWT and fills in `caller`. Returns FC_E_DENIED with a static phrase in `reason`
  * if it is invalid, FC_E_AGAIN if fc_oidc_refresh must be called first, FC_E_IO if the keys cannot
  * be fetched, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_oidc_check_bearer(struct fc_oidc *oidc, struct fc_span jwt,
-                                             struct fc_caller *caller, const char **reason);
+enum fc_err fc_oidc_check_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_caller *caller,
+                                 const char **reason);
 
 #endif

@@ -42,12 +42,10 @@ enum fc_err fc_ckan_license_list(struct fc_ckan_request *request);
 /* A helper of fc_ckan_facet_show. Looks up the organisation, group or tag that the parameter "id"
  * names, and writes its members to the JSON object that the caller has opened. Also narrows
  * request->packages to the packages in that category. */
-FC_MUST_USE enum fc_err fc_ckan_write_facet_value(struct fc_ckan_request *request,
-                                                  enum fc_ckan_facet facet);
+enum fc_err fc_ckan_write_facet_value(struct fc_ckan_request *request, enum fc_ckan_facet facet);
 
 /* A helper of fc_ckan_package_search. Adds "facets" and "search_facets", which say how many of the
  * packages in `docs` have each value of the requested fields. */
-FC_MUST_USE enum fc_err fc_ckan_write_facets(struct fc_ckan_request *request,
-                                             const struct fc_docs *docs);
+enum fc_err fc_ckan_write_facets(struct fc_ckan_request *request, const struct fc_docs *docs);
 
 #endif

@@ -20,17 +20,15 @@ unsigned fc_ckan_field_bit(struct fc_span name);
 
 /* Writes a package as an object under `key`. `fields` is a mask from fc_ckan_field_bit, or
  * FC_CKAN_ALL_FIELDS. `base` is the node's URL. The entry's document is left in `content`. */
-FC_MUST_USE enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key,
-                                              struct fc_replica *replica, const char *base,
-                                              const struct fc_query_document *package,
-                                              unsigned fields, struct fc_buf *content);
+enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct fc_replica *replica,
+                                  const char *base, const struct fc_query_document *package,
+                                  unsigned fields, struct fc_buf *content);
 
 /* Writes one of a package's resources as an object under `key`. Returns FC_E_MISSING if it has none
  * with this id. */
-FC_MUST_USE enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
-                                               struct fc_replica *replica,
-                                               const struct fc_query_document *package,
-                                               struct fc_ckan_id id);
+enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
+                                   struct fc_replica *replica,
+                                   const struct fc_query_document *package, struct fc_ckan_id id);
 
 /* The callback with which fc_name_index_update builds the index from resource ids to entries. Adds
  * the entry once for each of its resources, under the first 64 bits of that resource's id. */

@@ -81,7 +81,7 @@ enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error e
 
 /* Reads the parameters and checks them against the action's. Returns FC_E_ARG if the request is
  * refused, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ckan_request_read(struct fc_ckan_request *request);
+enum fc_err fc_ckan_request_read(struct fc_ckan_request *request);
 
 /* Returns the value of a parameter, or NULL if it is absent. `index` selects an item of a list, and
  * is otherwise 0. */

@@ -18,9 +18,9 @@ struct fc_dsp_candidates { /* all zero: not found, look at every entry */
 };
 /* `found` stays false where no criterion is one of the index, where too many entries are left, and
  * where there is no index to ask. Store errors; FC_E_NOMEM. Finish it either way. */
-FC_MUST_USE enum fc_err fc_dsp_candidates_find(const struct fc_readable *readable,
-                                               const struct fc_dsp_query *query,
-                                               struct fc_dsp_candidates *out);
+enum fc_err fc_dsp_candidates_find(const struct fc_readable *readable,
+                                   const struct fc_dsp_query *query,
+                                   struct fc_dsp_candidates *out);
 void fc_dsp_candidates_finish(struct fc_dsp_candidates *candidates);
 /* The first candidate of a participant after a key hash (NULL: any), or else of a later
  * participant; `count`: there is none. */
@@ -29,10 +29,10 @@ size_t fc_dsp_candidates_after(const struct fc_dsp_candidates *candidates,
 
 /* The public candidates as a set, however many they are; `matches` stays closed if the index cannot
  * tell. Close it, and then free `*ask`. Store errors; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dsp_candidates_open(struct fc_replica *replica,
-                                               const struct fc_dsp_query *query,
-                                               struct fc_query **ask,
-                                               struct fc_query_matches *matches);
+enum fc_err fc_dsp_candidates_open(struct fc_replica *replica,
+                                   const struct fc_dsp_query *query,
+                                   struct fc_query **ask,
+                                   struct fc_query_matches *matches);
 
 /* What the index is asked; false: nothing that it could narrow down. */
 bool fc_dsp_candidates_query(const struct fc_dsp_query *query, struct fc_query *out);

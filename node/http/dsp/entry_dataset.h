@@ -44,16 +44,15 @@ struct fc_dsp_look {
  * options->query, its JSON is appended to `out` and `*outcome` is FC_DSP_DATASET. Otherwise
  * `*outcome` says why not. It is FC_DSP_OTHER for an entry that does not match, or is hidden, ended
  * or without content. Returns FC_E_NOMEM or the store's errors. */
-FC_MUST_USE enum fc_err fc_dsp_look_at(const struct fc_dsp_look *options,
-                                       const struct fc_hash *participant,
-                                       const struct fc_entry *entry, struct fc_buf *content,
-                                       struct fc_buf *out, enum fc_dsp_outcome *outcome);
+enum fc_err fc_dsp_look_at(const struct fc_dsp_look *options, const struct fc_hash *participant,
+                           const struct fc_entry *entry, struct fc_buf *content, struct fc_buf *out,
+                           enum fc_dsp_outcome *outcome);
 
 /* Like fc_dsp_look_at, for content that the caller has read. It does not check whether the entry is
  * currently on offer. */
-FC_MUST_USE enum fc_err fc_dsp_convert_content(const struct fc_dsp_look *options,
-                                               const struct fc_hash *participant,
-                                               const struct fc_entry *entry, struct fc_span content,
-                                               struct fc_buf *out, enum fc_dsp_outcome *outcome);
+enum fc_err fc_dsp_convert_content(const struct fc_dsp_look *options,
+                                   const struct fc_hash *participant, const struct fc_entry *entry,
+                                   struct fc_span content, struct fc_buf *out,
+                                   enum fc_dsp_outcome *outcome);
 
 #endif

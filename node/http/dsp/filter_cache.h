@@ -28,15 +28,13 @@ void fc_dsp_tallies_destroy(struct fc_dsp_tallies *tallies); /* NULL is fine */
 /* Selects the filter for the following calls of fc_dsp_tallies_open. `filter` is the hash of its
  * criteria. This function also reads the takedowns in force, so call it again whenever the replica
  * is at a new commit. Returns FC_E_NOMEM or the store's errors. */
-FC_MUST_USE enum fc_err fc_dsp_tallies_use(struct fc_dsp_tallies *tallies,
-                                           struct fc_replica *replica,
-                                           const struct fc_hash *filter);
+enum fc_err fc_dsp_tallies_use(struct fc_dsp_tallies *tallies, struct fc_replica *replica,
+                               const struct fc_hash *filter);
 
 /* Gets the selected filter's tally for a feed, after invalidating the buckets that changed since
  * its last use. It is valid until the next call. Returns FC_E_NOMEM or the store's errors. */
-FC_MUST_USE enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies,
-                                            struct fc_replica *replica, const struct fc_feed *feed,
-                                            struct fc_dsp_tally **tally);
+enum fc_err fc_dsp_tallies_open(struct fc_dsp_tallies *tallies, struct fc_replica *replica,
+                                const struct fc_feed *feed, struct fc_dsp_tally **tally);
 
 /* Returns the number of buckets. */
 uint32_t fc_dsp_tally_size(const struct fc_dsp_tally *tally);

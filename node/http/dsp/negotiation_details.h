@@ -16,10 +16,8 @@
  * A policy id that several datasets share is normally not used as an offer id
  * (node/http/dsp/shared_policy_ids.h). This function does not wait for the index that detects such
  * ids. So while a large catalogue is still being indexed, "offer_ids" may contain one. */
-FC_MUST_USE enum fc_err fc_dsp_negotiation(struct fc_interop *interop,
-                                           const struct fc_readable *readable,
-                                           struct fc_replica *from,
-                                           const struct fc_hash *participant,
-                                           const struct fc_entry *entry, struct fc_buf *out);
+enum fc_err fc_dsp_negotiation(struct fc_interop *interop, const struct fc_readable *readable,
+                               struct fc_replica *from, const struct fc_hash *participant,
+                               const struct fc_entry *entry, struct fc_buf *out);
 
 #endif

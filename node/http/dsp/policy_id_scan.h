@@ -19,8 +19,8 @@ void fc_policy_id_forms(struct fc_span id, uint64_t forms[FC_POLICY_ID_FORMS]);
 /* Calls `each` with at least one form of every policy id in the document. It may also report other
  * ids that are nested in a policy. Returns false if Base64, escapes or JSON-LD aliases may hide
  * ids; the caller must then parse the document instead. */
-FC_MUST_USE bool fc_policy_id_scan(struct fc_span document, void (*each)(void *ctx, uint64_t form),
-                                   void *ctx);
+[[nodiscard]] bool fc_policy_id_scan(struct fc_span document,
+                                     void (*each)(void *ctx, uint64_t form), void *ctx);
 
 /* Whether a document uses a remote JSON-LD context other than a few well-known ones. Such a context
  * can give any name to any property, so a search of the bytes for a property's usual name proves

@@ -85,15 +85,15 @@ struct fc_dsp_query {
 
 /* `filter` is the member of the message, or NULL. FC_E_FORMAT with a sentence in `fault`;
  * FC_E_NOMEM. Finish it either way. */
-FC_MUST_USE enum fc_err fc_dsp_query_read(const struct fc_json_value *filter,
-                                          struct fc_dsp_query *out, struct fc_error *fault);
+enum fc_err fc_dsp_query_read(const struct fc_json_value *filter,
+                              struct fc_dsp_query *out, struct fc_error *fault);
 /* The same of a whole CatalogRequestMessage, whose shape is checked. FC_E_JSON. */
-FC_MUST_USE enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out,
-                                            struct fc_error *fault);
+enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out,
+                                struct fc_error *fault);
 void fc_dsp_query_finish(struct fc_dsp_query *query);
 
 /* node/http/dsp/match.c */
-FC_MUST_USE enum fc_err fc_dsp_criterion_prepare(struct fc_dsp_criterion *criterion); /* _NOMEM */
+enum fc_err fc_dsp_criterion_prepare(struct fc_dsp_criterion *criterion); /* _NOMEM */
 /* `cost_ns` grows by an estimate of the work done, which is the same on every machine. */
 bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_offer *offer,
                           uint64_t *cost_ns);

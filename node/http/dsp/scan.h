@@ -59,20 +59,20 @@ struct fc_dsp_scan {
 /* Where the search index can say which entries may match, looks at those alone. Goes on until the
  * page is full, the catalogue is through, the work is spent, or `until_us` of the monotonic clock
  * has come. Errors of the store. */
-FC_MUST_USE enum fc_err fc_dsp_scan_run(struct fc_dsp_scan *scan, struct fc_replica *replica,
-                                        uint64_t until_us);
+enum fc_err fc_dsp_scan_run(struct fc_dsp_scan *scan, struct fc_replica *replica,
+                            uint64_t until_us);
 /* Makes a scan that continues where this one stands, on any thread, with public entries only. Set
  * its `tallies` before it runs. FC_E_NOMEM. Finish it either way. */
-FC_MUST_USE enum fc_err fc_dsp_scan_fork(const struct fc_dsp_scan *scan, struct fc_dsp_scan *fork);
+enum fc_err fc_dsp_scan_fork(const struct fc_dsp_scan *scan, struct fc_dsp_scan *fork);
 void fc_dsp_scan_finish(struct fc_dsp_scan *scan);
 
 /* The dataset that an entry is by itself, without the operator's policy, and the entry's content.
  * `sharing` has the replicas that are asked, of which `from` has the entry. FC_E_MISSING: it is
  * none; FC_E_AGAIN: it waits; store errors. */
-FC_MUST_USE enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing, struct fc_replica *from,
-                                          const struct fc_hash *participant,
-                                          const struct fc_entry *entry, struct fc_buf *content,
-                                          struct fc_buf *out);
+enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing, struct fc_replica *from,
+                              const struct fc_hash *participant,
+                              const struct fc_entry *entry, struct fc_buf *content,
+                              struct fc_buf *out);
 
 /* The dataset of one entry, wherever it is held: appends it with its context. `sharing` as above;
  * FC_E_AGAIN. FC_E_MISSING: no feed
@@ -80,9 +80,9 @@ FC_MUST_USE enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing, struct
  * takedown. Then `lack` says why, or is empty and `*outcome` does; of what the protocol's form
  * cannot hold, both do; FC_DSP_DATASET: several connectors call one so, and `lack` has the ids by
  * which each is found. */
-FC_MUST_USE enum fc_err fc_dsp_find(struct fc_dsp_sharing *sharing, struct fc_span key,
-                                    struct fc_span default_policy, struct fc_buf *out,
-                                    struct fc_feed *feed, enum fc_dsp_outcome *outcome,
-                                    char lack[FC_WITHHELD_BYTES]);
+enum fc_err fc_dsp_find(struct fc_dsp_sharing *sharing, struct fc_span key,
+                        struct fc_span default_policy, struct fc_buf *out,
+                        struct fc_feed *feed, enum fc_dsp_outcome *outcome,
+                        char lack[FC_WITHHELD_BYTES]);
 
 #endif

@@ -53,7 +53,7 @@ void fc_dsp_sharing_finish(struct fc_dsp_sharing *sharing);
 
 /* Adds new entries to the index. Returns FC_E_AGAIN if `until_us` comes first, or another error of
  * fc_name_index_update. */
-FC_MUST_USE enum fc_err fc_dsp_sharing_update(struct fc_dsp_sharing *sharing);
+enum fc_err fc_dsp_sharing_update(struct fc_dsp_sharing *sharing);
 
 /* Returns whether a dataset other than `entry` has a policy with the id `policy`. This is the
  * `shares` callback for converting a public entry (entry_dataset.h), and `sharing` is a struct

@@ -20,7 +20,7 @@ struct fc_dsp_token {
 /* Appends it in base64url. */
 void fc_dsp_token_write(const struct fc_dsp_token *token, struct fc_buf *out);
 /* `hold` backs the filter. FC_E_FORMAT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dsp_token_read(struct fc_span text, struct fc_buf *hold,
-                                          struct fc_dsp_token *out);
+enum fc_err fc_dsp_token_read(struct fc_span text, struct fc_buf *hold,
+                              struct fc_dsp_token *out);
 
 #endif

@@ -27,14 +27,13 @@ typedef enum fc_err fc_asset_found(void *ctx, const struct fc_hash *participant,
                                    const struct fc_entry *entry);
 
 /* Finds the entries whose content has one of the `count` hashes, in the order of the hashes. */
-FC_MUST_USE enum fc_err fc_asset_index_hashes(struct fc_replica *replica,
-                                              const struct fc_hash *sha256, size_t count,
-                                              const struct fc_hash *participant,
-                                              fc_asset_found *each, void *ctx);
+enum fc_err fc_asset_index_hashes(struct fc_replica *replica, const struct fc_hash *sha256,
+                                  size_t count, const struct fc_hash *participant,
+                                  fc_asset_found *each, void *ctx);
 
 /* Finds the entries whose document is about `subject`, except those that have it as their key. */
-FC_MUST_USE enum fc_err fc_asset_index_subject(struct fc_replica *replica, struct fc_span subject,
-                                               const struct fc_hash *participant,
-                                               fc_asset_found *each, void *ctx);
+enum fc_err fc_asset_index_subject(struct fc_replica *replica, struct fc_span subject,
+                                   const struct fc_hash *participant, fc_asset_found *each,
+                                   void *ctx);
 
 #endif

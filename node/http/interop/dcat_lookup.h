@@ -14,8 +14,8 @@ struct fc_dcat_http_others {
 };
 
 /* Returns FC_E_NOMEM or the store's errors. Call fc_dcat_http_others_finish even after an error. */
-FC_MUST_USE enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others,
-                                                 struct fc_replica *replica);
+enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others,
+                                     struct fc_replica *replica);
 void fc_dcat_http_others_finish(struct fc_dcat_http_others *others);
 
 /* Returns the callbacks for node/formats/dcat_export/export.h. They borrow `others`. */
@@ -23,8 +23,8 @@ struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others);
 
 /* A callback for struct fc_contexts: reads the JSON-LD context that `publisher` has published under
  * `key`. `ctx` is the replica. */
-FC_MUST_USE enum fc_err fc_dcat_http_context(void *ctx, const struct fc_hash *publisher,
-                                             struct fc_span key, struct fc_buf *content);
+enum fc_err fc_dcat_http_context(void *ctx, const struct fc_hash *publisher, struct fc_span key,
+                                 struct fc_buf *content);
 
 /* Whether an export includes the entry: it must be active or deprecated, public, not hidden, and
  * have its content at this node. */

@@ -61,15 +61,13 @@ struct fc_dcat_walk {
  *
  * Returns FC_E_MISSING if a query needs the search index while it is being rebuilt, FC_E_STALE if
  * the index was rebuilt since the position was issued, or an error from `take` or the store. */
-FC_MUST_USE enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
-                                               struct fc_replica *replica,
-                                               struct fc_dcat_walk *walk);
+enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
+                                   struct fc_replica *replica, struct fc_dcat_walk *walk);
 
 /* Tells whether a selection by time could still miss recent changes. The replica numbers the
  * updates that arrive, and the changelog processes them in that order with some delay. Sets `*lags`
  * if the changelog has yet to process an update numbered `index` or lower. Returns the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_dcat_selection_lags(struct fc_replica *replica, uint64_t index,
-                                               bool *lags);
+enum fc_err fc_dcat_selection_lags(struct fc_replica *replica, uint64_t index, bool *lags);
 
 #endif

@@ -16,8 +16,8 @@ struct fc_interop_setup {
     struct fc_cache_budget *budget; /* borrowed; may be NULL */
 };
 struct fc_interop;
-FC_MUST_USE enum fc_err fc_interop_create(const struct fc_interop_setup *setup,
-                                          struct fc_interop **interop); /* FC_E_NOMEM */
+enum fc_err fc_interop_create(const struct fc_interop_setup *setup,
+                              struct fc_interop **interop); /* FC_E_NOMEM */
 void fc_interop_destroy(struct fc_interop *interop);                    /* NULL is fine */
 
 /* An array of offers in the protocol's form; empty: none is set. */
@@ -70,7 +70,7 @@ enum { FC_INTEROP_FILTERS_KEPT = 64 };
 void fc_interop_keep_filter(struct fc_interop *interop, const struct fc_hash *hash,
                             struct fc_span filter);
 /* Appends it. FC_E_MISSING, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_interop_filter(struct fc_interop *interop, const struct fc_hash *hash,
-                                          struct fc_buf *out);
+enum fc_err fc_interop_filter(struct fc_interop *interop, const struct fc_hash *hash,
+                              struct fc_buf *out);
 
 #endif

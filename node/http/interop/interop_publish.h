@@ -9,8 +9,8 @@
  * caller's only one, or the node's operator for a token that is valid for all. FC_E_DENIED: the
  * caller is no publisher; FC_E_PERMISSION: not of that participant; FC_E_ARG: "participant" is no
  * id, or is missing although the caller has several. */
-FC_MUST_USE enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *replica,
-                                          struct fc_hash *participant);
+enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *replica,
+                              struct fc_hash *participant);
 
 /* fc_http_write for a change whose first operation puts `content`. */
 void fc_interop_put(struct fc_http_call *call, struct fc_write write, struct fc_span content,

@@ -27,27 +27,24 @@ struct fc_ldes_stream {
 
 /* Describes the stream itself. `title` may be empty. Like the functions below, it returns
  * FC_E_FORMAT if the base is not an IRI, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ldes_describe_stream(struct fc_ldes_stream *stream,
-                                                struct fc_span title);
+enum fc_err fc_ldes_describe_stream(struct fc_ldes_stream *stream, struct fc_span title);
 
 /* Describes the retention policy: only the last activity of each entry is kept, and deletions for
  * `seconds`. */
-FC_MUST_USE enum fc_err fc_ldes_describe_retention(struct fc_ldes_stream *stream, uint64_t seconds);
+enum fc_err fc_ldes_describe_retention(struct fc_ldes_stream *stream, uint64_t seconds);
 
 /* Describes the link from `page` to the page of a range. */
-FC_MUST_USE enum fc_err fc_ldes_link_range(struct fc_ldes_stream *stream, const char *page,
-                                           enum fc_activity_level level,
-                                           const struct fc_activity_range *range);
+enum fc_err fc_ldes_link_range(struct fc_ldes_stream *stream, const char *page,
+                               enum fc_activity_level level, const struct fc_activity_range *range);
 
 /* Describes the link from `page` to the rest of its part: the members after `after_us`. */
-FC_MUST_USE enum fc_err fc_ldes_link_next_page(struct fc_ldes_stream *stream, const char *page,
-                                               uint64_t from_ms, uint64_t after_us);
+enum fc_err fc_ldes_link_next_page(struct fc_ldes_stream *stream, const char *page,
+                                   uint64_t from_ms, uint64_t after_us);
 
 /* Describes a member. `entry` is its content, and is ignored for a deletion. An entry whose class
  * such feeds do not support is omitted. */
-FC_MUST_USE enum fc_err fc_ldes_add_member(struct fc_ldes_stream *stream,
-                                           const struct fc_activity *activity,
-                                           const struct fc_dcat_entry *entry);
+enum fc_err fc_ldes_add_member(struct fc_ldes_stream *stream, const struct fc_activity *activity,
+                               const struct fc_dcat_entry *entry);
 
 /* The URLs of the root and of a range; `after_us` is 0 for its first page. Both return `out`. */
 char *fc_ldes_root_url(const struct fc_ldes_stream *stream, char out[FC_LDES_URL_BYTES]);

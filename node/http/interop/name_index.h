@@ -19,7 +19,7 @@ enum { FC_NAMES_MAX = 8 * 1024 * 1024 };
 struct fc_name_index;
 
 /* Returns FC_E_NOMEM, or FC_E_IO if the system has no entropy. */
-FC_MUST_USE enum fc_err fc_name_index_create(struct fc_name_index **index);
+enum fc_err fc_name_index_create(struct fc_name_index **index);
 void fc_name_index_destroy(struct fc_name_index *index); /* NULL is fine */
 
 /* Called during an update for each new entry, to add its names with fc_name_index_add. Returns the
@@ -30,14 +30,13 @@ typedef enum fc_err fc_name_index_extractor(void *ctx, struct fc_name_index *ind
 
 /* Adds a name of the entry that is being indexed; only the callback above may call it. `name` is 64
  * bits of the name's hash. Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
-                                          const struct fc_hash *key_hash);
+enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
+                              const struct fc_hash *key_hash);
 
 /* Indexes new entries until the monotonic time `until_us`. `names` must be the same in every call.
  * Returns FC_E_AGAIN if more remain, FC_E_NOMEM, or the store's errors. */
-FC_MUST_USE enum fc_err fc_name_index_update(struct fc_name_index *index,
-                                             struct fc_replica *replica, uint64_t until_us,
-                                             fc_name_index_extractor *names, void *ctx);
+enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica *replica,
+                                 uint64_t until_us, fc_name_index_extractor *names, void *ctx);
 
 /* An entry that had a name at some time; the caller must verify it. */
 struct fc_name_index_candidate {
@@ -55,8 +54,8 @@ typedef enum fc_err fc_name_index_visitor(void *ctx, const struct fc_hash *parti
 
 /* Calls `each` for the existing entries that match the candidate. A result other than FC_OK stops
  * the iteration and is returned, as are the store's errors. */
-FC_MUST_USE enum fc_err fc_name_index_read_candidate(
-    struct fc_replica *replica, const struct fc_name_index_candidate *candidate,
-    fc_name_index_visitor *each, void *ctx);
+enum fc_err fc_name_index_read_candidate(struct fc_replica *replica,
+                                         const struct fc_name_index_candidate *candidate,
+                                         fc_name_index_visitor *each, void *ctx);
 
 #endif

@@ -34,23 +34,23 @@ struct fc_scanner_task {
 struct fc_scanner;
 
 /* `readers` must outlive the scanner. Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_scanner_create(struct fc_readers *readers, struct fc_scanner **scanner);
+enum fc_err fc_scanner_create(struct fc_readers *readers, struct fc_scanner **scanner);
 void fc_scanner_destroy(struct fc_scanner *scanner); /* NULL is fine; release all tasks first */
 
 /* Queues a task, which takes turns with the others. The caller must release it later. On an error
  * the task is destroyed: FC_E_AGAIN if there are too many, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *task);
+enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *task);
 /* The callback of fc_scanner_start. It works like the `step` of a task. */
 typedef enum fc_err fc_scanner_step(void *ctx, struct fc_replica *replica, uint64_t until_us);
 
 /* Creates and queues a task that needs no cache and owns nothing. `ctx` must stay valid even after
  * the task is released. On an error of fc_scanner_add, `*task` is NULL. */
-FC_MUST_USE enum fc_err fc_scanner_start(struct fc_scanner *scanner, fc_scanner_step *step,
-                                         void *ctx, struct fc_scanner_task **task);
+enum fc_err fc_scanner_start(struct fc_scanner *scanner, fc_scanner_step *step, void *ctx,
+                             struct fc_scanner_task **task);
 
 /* Returns FC_E_AGAIN while the task is unfinished. Anything else is its result, and the caller may
  * then read the task's state. */
-FC_MUST_USE enum fc_err fc_scanner_result(struct fc_scanner_task *task);
+enum fc_err fc_scanner_result(struct fc_scanner_task *task);
 
 /* Gives up a task; accepts NULL. A finished task is destroyed. An unfinished one continues at low
  * priority, to fill the cache for a retry, until it finishes or its slot is needed. */

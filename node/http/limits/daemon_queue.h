@@ -13,8 +13,7 @@ struct fc_http_queue;
 /* `on_done` is called once for each request, with the `requester` that fc_http_queue_put was given,
  * when the request has been answered or abandoned. It runs on the thread that serves, expires or
  * closes the queue. Returns FC_E_IO or FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_http_queue_create(void (*on_done)(void *requester),
-                                             struct fc_http_queue **queue);
+enum fc_err fc_http_queue_create(void (*on_done)(void *requester), struct fc_http_queue **queue);
 
 /* Accepts NULL. Every request must have been collected with fc_http_queue_take or
  * fc_http_queue_drop. */
@@ -22,15 +21,14 @@ void fc_http_queue_destroy(struct fc_http_queue *queue);
 
 /* Queues a request, and on success takes over the contents of `request`. Returns FC_E_AGAIN if the
  * queue is full, by count or by bytes, FC_E_CLOSED after fc_http_queue_close, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *request,
-                                          uint64_t deadline_us, void *requester,
-                                          struct fc_http_queued **item);
+enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *request,
+                              uint64_t deadline_us, void *requester, struct fc_http_queued **item);
 
 /* Collects the result after `on_done` was called: moves the response into `response`, and releases
  * `item`. Returns FC_E_AGAIN if the request timed out before the daemon started it, FC_E_IO if it
  * was abandoned while the daemon was processing it, and FC_E_CLOSED if the daemon is stopping. */
-FC_MUST_USE enum fc_err fc_http_queue_take(struct fc_http_queue *queue, struct fc_http_queued *item,
-                                           struct fc_buf *response);
+enum fc_err fc_http_queue_take(struct fc_http_queue *queue, struct fc_http_queued *item,
+                               struct fc_buf *response);
 
 /* Like fc_http_queue_take, but discards the response. */
 void fc_http_queue_drop(struct fc_http_queue *queue, struct fc_http_queued *item);

@@ -36,7 +36,7 @@ struct fc_memory_claim {
 struct fc_memory;
 
 /* Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_memory_create(struct fc_memory **out);
+enum fc_err fc_memory_create(struct fc_memory **out);
 void fc_memory_destroy(struct fc_memory *memory); /* accepts NULL */
 
 /* The limit that refused a reservation. The name is static, such as "request bodies of one
@@ -52,9 +52,8 @@ struct fc_memory_limit {
  * A response may exceed the limit for its caller, or that for anonymous callers, while no other
  * response counts towards that limit. A very large response could otherwise never be sent.
  * FC_MEMORY_BYTES_MAX is never exceeded. */
-FC_MUST_USE enum fc_err fc_memory_reserve(struct fc_memory *memory, struct fc_memory_claim *claim,
-                                          enum fc_memory_use use, size_t bytes,
-                                          struct fc_memory_limit *limit);
+enum fc_err fc_memory_reserve(struct fc_memory *memory, struct fc_memory_claim *claim,
+                              enum fc_memory_use use, size_t bytes, struct fc_memory_limit *limit);
 
 /* Releases all that the claim holds; it can be used again. */
 void fc_memory_release(struct fc_memory *memory, struct fc_memory_claim *claim);

@@ -11,8 +11,8 @@ struct fc_http_rate_setup {
     struct fc_sip_key seed;   /* keeps others from choosing addresses that share a place */
 };
 /* FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_http_rate_create(const struct fc_http_rate_setup *setup,
-                                            struct fc_http_rate **rate);
+enum fc_err fc_http_rate_create(const struct fc_http_rate_setup *setup,
+                                struct fc_http_rate **rate);
 void fc_http_rate_destroy(struct fc_http_rate *rate); /* NULL is fine */
 /* Whether this address may have one more. `address` is what one client is known by: 4 bytes, or the
  * first of an IPv6 address. Safe across threads. */

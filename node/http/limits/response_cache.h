@@ -16,8 +16,8 @@ struct fc_response_cache;
 
 /* `budget` is a memory limit shared with other caches, and may be NULL. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,
-                                                 struct fc_response_cache **responses);
+enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,
+                                     struct fc_response_cache **responses);
 void fc_response_cache_destroy(struct fc_response_cache *responses); /* accepts NULL */
 
 /* Records a miss, and returns true if the same key was missed before: a response that is requested

@@ -36,8 +36,8 @@ struct fc_http_waiters_setup {
 };
 
 struct fc_http_waiters;
-FC_MUST_USE enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
-                                               struct fc_http_waiters **waiters);
+enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
+                                   struct fc_http_waiters **waiters);
 
 /* Calls fc_http_waiters_end first. Accepts NULL. */
 void fc_http_waiters_destroy(struct fc_http_waiters *waiters);
@@ -46,8 +46,7 @@ void fc_http_waiters_destroy(struct fc_http_waiters *waiters);
  * there already is one), by its timeout, by shutdown, or because its place goes to a caller who has
  * fewer. Returns FC_E_AGAIN if there is no place, and FC_E_CLOSED after shutdown; the waiter is
  * then never woken. */
-FC_MUST_USE enum fc_err fc_http_waiters_add(struct fc_http_waiters *waiters,
-                                            struct fc_http_waiter *waiter);
+enum fc_err fc_http_waiters_add(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter);
 
 /* Reports the new end of the arrival log, which wakes the waiters that have not seen it. */
 void fc_http_waiters_mark(struct fc_http_waiters *waiters, struct fc_arrival_mark mark);

@@ -12,7 +12,7 @@
 struct fc_watches;
 struct fc_watch; /* one connection */
 
-FC_MUST_USE enum fc_err fc_watches_create(struct fc_watches **watches); /* FC_E_NOMEM */
+enum fc_err fc_watches_create(struct fc_watches **watches); /* FC_E_NOMEM */
 void fc_watches_destroy(struct fc_watches *watches);                    /* NULL is fine */
 
 /* A connection from now on; NULL when there is no memory, which all below take. */

@@ -56,6 +56,6 @@ void fc_mcp_result_note_truncation(struct fc_mcp_result *result, const char *for
     __attribute__((format(printf, 2, 3)));
 
 /* Appends the result as JSON to `out`, and frees its contents. Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_mcp_result_finish(struct fc_mcp_result *result, struct fc_buf *out);
+enum fc_err fc_mcp_result_finish(struct fc_mcp_result *result, struct fc_buf *out);
 
 #endif

@@ -12,8 +12,7 @@
 
 /* Appends an <oai_dc:dc> element for the entry, including the parts of a large dataset. Returns
  * FC_E_NOMEM or the store's errors. */
-FC_MUST_USE enum fc_err fc_pmh_write_dublin_core(struct fc_replica *replica,
-                                                 const struct fc_dcat_entry *entry,
-                                                 struct fc_buf *out);
+enum fc_err fc_pmh_write_dublin_core(struct fc_replica *replica, const struct fc_dcat_entry *entry,
+                                     struct fc_buf *out);
 
 #endif

@@ -33,10 +33,9 @@ void fc_pmh_records_finish(struct fc_pmh_records *records);
  *
  * They return FC_E_MISSING if the content has not arrived yet; the changelog will list the entry
  * again when it does. Other errors are FC_E_NOMEM and the store's. */
-FC_MUST_USE enum fc_err fc_pmh_write_header(struct fc_pmh_records *records,
-                                            const struct fc_activity *activity, struct fc_buf *out);
-FC_MUST_USE enum fc_err fc_pmh_write_record(struct fc_pmh_records *records,
-                                            const struct fc_activity *activity,
-                                            enum fc_pmh_format format, struct fc_buf *out);
+enum fc_err fc_pmh_write_header(struct fc_pmh_records *records, const struct fc_activity *activity,
+                                struct fc_buf *out);
+enum fc_err fc_pmh_write_record(struct fc_pmh_records *records, const struct fc_activity *activity,
+                                enum fc_pmh_format format, struct fc_buf *out);
 
 #endif

@@ -51,8 +51,8 @@ struct fc_pmh_request {
 
 /* Parses the form-encoded arguments of a URL and a body. An invalid request sets `error`, but still
  * returns FC_OK; the only failure is FC_E_NOMEM. Call fc_pmh_request_finish in any case. */
-FC_MUST_USE enum fc_err fc_pmh_request_parse(struct fc_pmh_request *request, struct fc_span query,
-                                             struct fc_span body);
+enum fc_err fc_pmh_request_parse(struct fc_pmh_request *request, struct fc_span query,
+                                 struct fc_span body);
 void fc_pmh_request_finish(struct fc_pmh_request *request);
 
 /* Sets the error, unless there is one already. */

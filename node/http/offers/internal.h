@@ -16,8 +16,7 @@ struct fc_built_in_shapes {
 
 /* Compiles the built-in shapes for entries of a kind. Returns FC_E_NOMEM or FC_E_IO on failure.
  * Call fc_built_in_shapes_finish even after an error. */
-FC_MUST_USE enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in,
-                                                const char *kind);
+enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in, const char *kind);
 void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in);
 
 /* Returns the class IRI of the built-in form for a kind of entry, or NULL if there is none. */
@@ -62,12 +61,12 @@ struct fc_form_source {
 
 /* Appends to an open array the classes that a new offer of this kind can have. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_form_classes_json(struct fc_json *json,
-                                             const struct fc_form_source *source, const char *kind);
+enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_source *source,
+                                 const char *kind);
 
 /* Writes the object that describes the form for a class, for a node shape of the rules, or for
  * both; either may be NULL. Nested forms are named, not included. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *source,
-                                     const char *class_iri, const struct fc_shacl_shape *shape);
+enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *source,
+                         const char *class_iri, const struct fc_shacl_shape *shape);
 
 #endif

@@ -19,7 +19,7 @@
  * A position is a byte offset from the document's opening bracket. It is absent for anything that
  * comes from the context and not from the text. Returns FC_E_JSON, FC_E_BOUND or FC_E_NOMEM on
  * failure. */
-FC_MUST_USE enum fc_err fc_outline_write(struct fc_span document,
-                                         const struct fc_contexts *contexts, struct fc_buf *out);
+enum fc_err fc_outline_write(struct fc_span document, const struct fc_contexts *contexts,
+                             struct fc_buf *out);
 
 #endif

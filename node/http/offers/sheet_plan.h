@@ -92,23 +92,21 @@ struct fc_sheet_plan {
 /* Reads the sheet. The result is final if no key is left to fetch. Returns FC_E_BOUND if the sheet
  * exceeds the limits above, FC_E_NOMEM, or FC_E_DENIED if it has a restricted offer and either no
  * audience is specified or the caller may not read the offer. */
-FC_MUST_USE enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan);
+enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan);
 
 /* Loads the next entry; call it while `fetched_count` is less than `entry_count`. Returns
  * FC_E_BOUND, FC_E_NOMEM or the store's errors. */
-FC_MUST_USE enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan,
-                                            const struct fc_own_feed *feed);
+enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_feed *feed);
 
 /* Adds an entry of the feed to `listed`, if its key begins with `options.base` and the list is not
  * full. Returns FC_E_NOMEM or the store's errors. */
-FC_MUST_USE enum fc_err fc_sheet_plan_add_listed(struct fc_sheet_plan *plan,
-                                                 const struct fc_own_feed *feed,
-                                                 const struct fc_entry *entry);
+enum fc_err fc_sheet_plan_add_listed(struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
+                                     const struct fc_entry *entry);
 
 /* Writes the preview, with verdicts unless `rules` is NULL. May be called only once. Fails with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
-                                           struct fc_ruleset *rules);
+enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
+                               struct fc_ruleset *rules);
 void fc_sheet_plan_finish(struct fc_sheet_plan *plan);
 
 #endif

@@ -118,28 +118,25 @@ struct fc_fact_rows { /* in the order in which they are shown; none is empty */
 /* Builds an entry's rows, which borrow from `description`. With `for_card`, builds only those that
  * a search result shows. This and the next three functions fail only with FC_E_NOMEM; call
  * fc_fact_rows_finish even then. */
-FC_MUST_USE enum fc_err fc_fact_rows_of_entry(const struct fc_description *description,
-                                              const struct fc_row_reader *reader, bool for_card,
-                                              struct fc_fact_rows *out);
+enum fc_err fc_fact_rows_of_entry(const struct fc_description *description,
+                                  const struct fc_row_reader *reader, bool for_card,
+                                  struct fc_fact_rows *out);
 
 /* Builds all rows of an entry in the feed of `participant`, with links to the entries that it was
  * assembled from. If `participant` is NULL, those are named but not linked. */
-FC_MUST_USE enum fc_err fc_fact_rows_in_feed(const struct fc_description *description,
-                                             const struct fc_hash *participant,
-                                             const struct fc_row_reader *reader,
-                                             struct fc_fact_rows *out);
+enum fc_err fc_fact_rows_in_feed(const struct fc_description *description,
+                                 const struct fc_hash *participant,
+                                 const struct fc_row_reader *reader, struct fc_fact_rows *out);
 
 /* Builds the row that lists what registers attest about a participant itself, as opposed to its
  * offers. The result is empty if there is nothing to list. */
-FC_MUST_USE enum fc_err fc_fact_rows_of_participant(struct fc_attestations attestations,
-                                                    const struct fc_row_reader *reader,
-                                                    struct fc_fact_rows *out);
+enum fc_err fc_fact_rows_of_participant(struct fc_attestations attestations,
+                                        const struct fc_row_reader *reader,
+                                        struct fc_fact_rows *out);
 
 /* The rows of one of an entry's files: its status, formats, licences, conditions and date. */
-FC_MUST_USE enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file,
-                                             const char *language,
-                                             const struct fc_row_reader *reader,
-                                             struct fc_fact_rows *out);
+enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file, const char *language,
+                                 const struct fc_row_reader *reader, struct fc_fact_rows *out);
 
 /* Adds to the site in the table of machines how far it is from the place that was searched near. */
 void fc_machine_line_add_distance(struct fc_fact_rows *rows, uint32_t distance_km);

@@ -56,11 +56,9 @@ struct fc_hit_rows {
 /* Builds the rows for a hit's card, which is its summary in the list of results. `readable` has the
  * replicas that were searched. There are no rows if the entry states none of the card's facts, or
  * if its document is gone. Fails only with FC_E_NOMEM; call fc_hit_rows_finish even then. */
-FC_MUST_USE enum fc_err fc_hit_rows_read(const struct fc_readable *readable,
-                                         const struct fc_query *query,
-                                         const struct fc_query_hit *hit,
-                                         const struct fc_row_reader *reader,
-                                         struct fc_hit_rows *out);
+enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query *query,
+                             const struct fc_query_hit *hit, const struct fc_row_reader *reader,
+                             struct fc_hit_rows *out);
 /* The one filter that "N more" adds: the group's service or provider, in any member's feed. */
 struct fc_span fc_hit_rows_group_filter(const struct fc_hit_rows *rows);
 void fc_hit_rows_finish(struct fc_hit_rows *rows);
@@ -75,10 +73,8 @@ struct fc_holder_rows {
 
 /* Reads what registers attest about a participant itself and, unless `reader` is NULL, builds the
  * rows for it. Call fc_holder_rows_finish even on failure. */
-FC_MUST_USE enum fc_err fc_holder_rows_read(struct fc_replica *replica,
-                                            const struct fc_hash *participant,
-                                            const struct fc_row_reader *reader,
-                                            struct fc_holder_rows *out);
+enum fc_err fc_holder_rows_read(struct fc_replica *replica, const struct fc_hash *participant,
+                                const struct fc_row_reader *reader, struct fc_holder_rows *out);
 void fc_holder_rows_finish(struct fc_holder_rows *rows);
 
 /* Sets up `files` so that each file's JSON includes its rows. `reader` is borrowed. */
@@ -89,10 +85,8 @@ void fc_files_with_rows(struct fc_files *files, const struct fc_row_reader *read
  *
  * `document` may be NULL. `participant` is the entry's publisher, and is used to link to related
  * entries. It may be NULL too. */
-FC_MUST_USE enum fc_err fc_description_with_rows_json(struct fc_json *json,
-                                                      const struct fc_document *document,
-                                                      const struct fc_hash *participant,
-                                                      struct fc_files files,
-                                                      const struct fc_row_reader *reader);
+enum fc_err fc_description_with_rows_json(struct fc_json *json, const struct fc_document *document,
+                                          const struct fc_hash *participant, struct fc_files files,
+                                          const struct fc_row_reader *reader);
 
 #endif

@@ -35,7 +35,7 @@ struct fc_http;
 /* -- authenticate.c ---------------------------------------------------------------------------- */
 
 /* Creates the session table, and the identity provider's client if one is configured. */
-FC_MUST_USE enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *error);
+enum fc_err fc_http_access_start(struct fc_http *http, struct fc_error *error);
 
 /* Checks the request's credentials. The result is cached in the call. */
 const struct fc_identity *fc_http_identify(struct fc_http_call *call);
@@ -46,8 +46,7 @@ const struct fc_identity *fc_http_identify_token(struct fc_http_call *call, stru
                                                  struct fc_hash *token_hash);
 
 /* Starts a session, sets its cookie, and makes its user the call's caller. */
-FC_MUST_USE enum fc_err fc_http_start_session(struct fc_http_call *call,
-                                              const struct fc_web_session *session);
+enum fc_err fc_http_start_session(struct fc_http_call *call, const struct fc_web_session *session);
 
 /* Writes the CSRF token of the call's session, in hexadecimal. */
 void fc_http_csrf_token(const struct fc_http_call *call, char token[65]);

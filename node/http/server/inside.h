@@ -183,7 +183,7 @@ bool fc_http_forwarded(const struct fc_http_call *call, const char *header, cons
 void fc_http_find_root(struct fc_http_call *call);
 
 /* node/http/server/limits.c */
-FC_MUST_USE enum fc_err fc_http_limits_start(struct fc_http *http);
+enum fc_err fc_http_limits_start(struct fc_http *http);
 /* Counts the request against its client's rate limit. False: the call was answered with 429. */
 bool fc_http_check_rate(struct fc_http_call *call);
 /* Turns a refusal into a wait of its Retry-After, followed by `retry`, if the limits on delays
@@ -202,8 +202,8 @@ void fc_http_free_body(struct fc_http_call *call);
 void fc_http_release(struct fc_http_call *call);
 
 /* node/http/server/microhttpd.c: the library's side */
-FC_MUST_USE enum fc_err fc_http_link_start(struct fc_http *http, int fd,
-                                           struct fc_error *fault); /* has `fd` from here on */
+enum fc_err fc_http_link_start(struct fc_http *http, int fd,
+                               struct fc_error *fault); /* has `fd` from here on */
 void fc_http_link_yield(struct fc_http *http);                      /* takes no more connections */
 /* No call sleeps, or ever will again. */
 void fc_http_link_end(struct fc_http *http);
@@ -234,7 +234,7 @@ void fc_http_again_keep(const struct fc_http_call *call);
 void fc_http_reply_finish(struct fc_http_call *call);
 
 /* Sets call->replica as fc_http_replica does, but does not answer the call on an error. */
-FC_MUST_USE enum fc_err fc_http_begin_reading(struct fc_http_call *call);
+enum fc_err fc_http_begin_reading(struct fc_http_call *call);
 
 /* Puts a text in front of what the header Fedcat-Note already says. */
 void fc_http_prepend_note(struct fc_http_call *call, struct fc_span text);

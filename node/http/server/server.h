@@ -37,8 +37,8 @@ struct fc_http_setup {
 /* Listens from here on. FC_E_LOCKED: the address is taken; FC_E_ARG: it cannot be listened on, or
  * the certificate and key are none; FC_E_MISSING, FC_E_IO: of their files; FC_E_NOMEM. `fault` says
  * more. */
-FC_MUST_USE enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **http,
-                                       struct fc_error *fault);
+enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **http,
+                           struct fc_error *fault);
 /* "http://127.0.0.1:7480" */
 const char *fc_http_url(const struct fc_http *http);
 /* Whether the wanted port was in use, so that it listens at another. */

@@ -16,8 +16,8 @@ struct fc_logo {
 /* Reads the logo from `path`, the value of the setting http.logo. An empty path gives no logo, and
  * a relative one starts at the node's home. The caller frees `out->bytes` with fc_buf_finish.
  * Returns FC_E_FORMAT or an error of fc_file_read, with a message in `error`. */
-FC_MUST_USE enum fc_err fc_logo_load(const struct fc_home *home, const char *path,
-                                     struct fc_logo *out, struct fc_error *error);
+enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc_logo *out,
+                         struct fc_error *error);
 
 /* Both live as long as the server. */
 const struct fc_logo *fc_site_logo(const struct fc_http_call *call);

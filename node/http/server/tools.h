@@ -12,11 +12,11 @@ struct fc_http_tools {
     struct fc_http_tools *next;
 };
 struct fc_http_toolbox;
-FC_MUST_USE enum fc_err fc_toolbox_create(struct fc_readers *readers,
-                                          struct fc_http_toolbox **toolbox);
+enum fc_err fc_toolbox_create(struct fc_readers *readers,
+                              struct fc_http_toolbox **toolbox);
 void fc_toolbox_destroy(struct fc_http_toolbox *toolbox); /* NULL is fine; all were given back */
-FC_MUST_USE enum fc_err fc_toolbox_take(struct fc_http_toolbox *toolbox,
-                                        struct fc_http_tools **tools);
+enum fc_err fc_toolbox_take(struct fc_http_toolbox *toolbox,
+                            struct fc_http_tools **tools);
 void fc_toolbox_give(struct fc_http_toolbox *toolbox, struct fc_http_tools *tools);
 
 #endif

@@ -11,15 +11,14 @@ struct fc_tls_files {        /* all zero: no TLS */
 
 /* Reads the configured files, if any. Returns the errors of fc_file_read, described in `error`.
  * Finish `out` even after a failure. */
-FC_MUST_USE enum fc_err fc_tls_files_read(const struct fc_config_http *config,
-                                          struct fc_tls_files *out, struct fc_error *error);
+enum fc_err fc_tls_files_read(const struct fc_config_http *config, struct fc_tls_files *out,
+                              struct fc_error *error);
 void fc_tls_files_finish(struct fc_tls_files *files); /* wipes the key */
 
 /* Returns FC_E_ARG unless the files are a certificate and its private key, without a passphrase.
  * Succeeds if TLS is off. */
-FC_MUST_USE enum fc_err fc_tls_files_check(const struct fc_tls_files *files,
-                                           const struct fc_config_http *config,
-                                           struct fc_error *error);
+enum fc_err fc_tls_files_check(const struct fc_tls_files *files,
+                               const struct fc_config_http *config, struct fc_error *error);
 
 /* When the first certificate expires, in Unix milliseconds; 0 if there is none. */
 uint64_t fc_tls_files_expiry_ms(const struct fc_tls_files *files);

@@ -20,17 +20,16 @@ struct fc_http_loops; /* the pool of all loops */
 struct fc_http_loop;  /* a thread with its own MHD daemon */
 
 /* Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_http_loops_create(struct fc_http_loops **loops);
+enum fc_err fc_http_loops_create(struct fc_http_loops **loops);
 
 /* Adds a loop for `server`, and takes ownership of it. `server` is a struct MHD_Daemon created with
  * MHD_USE_EPOLL, MHD_USE_NO_LISTEN_SOCKET and no thread. On failure, stops it and returns
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server,
-                                          uint32_t connections_max);
+enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server, uint32_t connections_max);
 
 /* Starts the threads; call it after adding all servers. The caller still owns `listen_fd`. Returns
  * FC_E_NOMEM if a thread cannot be started. */
-FC_MUST_USE enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listen_fd);
+enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listen_fd);
 void fc_http_loops_yield(struct fc_http_loops *loops); /* stops accepting connections */
 
 /* Stops the threads and their servers. No request may still be suspended. Accepts NULL. */

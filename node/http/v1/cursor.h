@@ -16,13 +16,13 @@
 enum { FC_ARRIVAL_CURSOR_BYTES = 48 };
 
 /* Writes the cursor for `index` in the replica's log. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_arrival_cursor_write(struct fc_replica *replica, uint64_t index,
-                                                char out[FC_ARRIVAL_CURSOR_BYTES]);
+enum fc_err fc_arrival_cursor_write(struct fc_replica *replica, uint64_t index,
+                                    char out[FC_ARRIVAL_CURSOR_BYTES]);
 
 /* Gets the index that a cursor stands for. Returns FC_E_FORMAT if the text is no cursor, FC_E_STALE
  * if it is not a position in the replica's log, or a store error. */
-FC_MUST_USE enum fc_err fc_arrival_cursor_read(struct fc_replica *replica, struct fc_span text,
-                                               uint64_t *index);
+enum fc_err fc_arrival_cursor_read(struct fc_replica *replica, struct fc_span text,
+                                   uint64_t *index);
 
 struct fc_http_call;
 /* Gets the text of the request's parameter "after" or "cursor" (node/http/server/paging.h).

@@ -24,9 +24,8 @@ struct fc_overview {
 };
 
 /* Returns FC_E_MISSING while there is no index, or another error of a search. */
-FC_MUST_USE enum fc_err fc_overview_read(const struct fc_readable *readable,
-                                         const struct fc_words *words, uint64_t now_ms,
-                                         struct fc_overview *out);
+enum fc_err fc_overview_read(const struct fc_readable *readable, const struct fc_words *words,
+                             uint64_t now_ms, struct fc_overview *out);
 
 /* Writes the member `sections`. */
 void fc_overview_json(struct fc_json *json, const struct fc_overview *overview);

@@ -25,31 +25,28 @@ bool fc_own_feed_open(struct fc_http_call *call, const struct fc_hash *participa
 /* Finds a restricted offer by the hash of its real key, not the one that it is stored under.
  * `offer` points into `storage`. Returns FC_E_MISSING if there is none or the node lacks the
  * reading key, or the store's errors. */
-FC_MUST_USE enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed,
-                                          const struct fc_hash *key_hash, struct fc_buf *storage,
-                                          struct fc_own_offer *offer);
+enum fc_err fc_own_feed_offer(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
+                              struct fc_buf *storage, struct fc_own_offer *offer);
 
 /* Finds a public entry, or else a restricted offer if the caller may read it. Only the latter has a
  * group. `found` points into `storage`. */
-FC_MUST_USE enum fc_err fc_own_feed_entry(const struct fc_own_feed *feed,
-                                          const struct fc_hash *key_hash, struct fc_buf *storage,
-                                          struct fc_own_offer *found);
+enum fc_err fc_own_feed_entry(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
+                              struct fc_buf *storage, struct fc_own_offer *found);
 
 /* Visits the restricted offers, without their documents. It starts after the stored key hash
  * `after`, or at the beginning if that is NULL. An error from `each` stops it and is returned. */
-FC_MUST_USE enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed,
-                                           const struct fc_hash *after, fc_own_offer_visit *each,
-                                           void *ctx);
+enum fc_err fc_own_feed_offers(const struct fc_own_feed *feed, const struct fc_hash *after,
+                               fc_own_offer_visit *each, void *ctx);
 
 /* Reads the next page of an export of the restricted offers, and advances the cursor in `export`.
  * The page is returned in `export`, and points into `storage`. Returns FC_E_MISSING if the node
  * lacks the reading key. */
-FC_MUST_USE enum fc_err fc_own_feed_export(const struct fc_own_feed *feed,
-                                           struct fc_own_export *export, struct fc_buf *storage);
+enum fc_err fc_own_feed_export(const struct fc_own_feed *feed, struct fc_own_export *export,
+                               struct fc_buf *storage);
 
 /* Visits the names of the participant's groups. The first is "members", the built-in group of all
  * current members. */
-FC_MUST_USE enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
-                                           void (*each)(void *ctx, struct fc_span name), void *ctx);
+enum fc_err fc_own_feed_groups(const struct fc_own_feed *feed,
+                               void (*each)(void *ctx, struct fc_span name), void *ctx);
 
 #endif

@@ -15,11 +15,11 @@ struct fc_search_body {
 };
 /* FC_E_JSON, FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM; `fault` says what is wrong, where, and what to
  * do, as a sentence. */
-FC_MUST_USE enum fc_err fc_search_body_read(struct fc_span bytes, struct fc_search_body *out,
-                                            char fault[FC_SEARCH_FAULT_BYTES]);
+enum fc_err fc_search_body_read(struct fc_span bytes, struct fc_search_body *out,
+                                char fault[FC_SEARCH_FAULT_BYTES]);
 /* The same, with `text` in place of the body's "q". */
-FC_MUST_USE enum fc_err fc_search_body_read_as(struct fc_span bytes, const struct fc_span *text,
-                                               struct fc_search_body *out,
-                                               char fault[FC_SEARCH_FAULT_BYTES]);
+enum fc_err fc_search_body_read_as(struct fc_span bytes, const struct fc_span *text,
+                                   struct fc_search_body *out,
+                                   char fault[FC_SEARCH_FAULT_BYTES]);
 
 #endif

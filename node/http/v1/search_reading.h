@@ -37,21 +37,19 @@ struct fc_search_request {
 };
 
 /* Returns FC_E_NOMEM, or the error of a search. Destroy `*out` in either case. */
-FC_MUST_USE enum fc_err fc_search_reading_create(const struct fc_search_request *request,
-                                                 struct fc_search_reading **out);
+enum fc_err fc_search_reading_create(const struct fc_search_request *request,
+                                     struct fc_search_reading **out);
 void fc_search_reading_destroy(struct fc_search_reading *reading); /* NULL is fine */
 
 /* If `result`, which is that of `query`, is empty, finds the changes that would give hits. */
-FC_MUST_USE enum fc_err fc_search_reading_loosen(struct fc_search_reading *reading,
-                                                 const struct fc_readable *readable,
-                                                 const struct fc_query *query,
-                                                 const struct fc_query_result *result);
+enum fc_err fc_search_reading_loosen(struct fc_search_reading *reading,
+                                     const struct fc_readable *readable,
+                                     const struct fc_query *query,
+                                     const struct fc_query_result *result);
 
 /* Writes the member `interpreted`. Returns FC_E_NOMEM if a label is missing. `root` is the prefix
  * of links. */
-FC_MUST_USE enum fc_err fc_search_reading_json(struct fc_json *json,
-                                               const struct fc_search_reading *reading,
-                                               const struct fc_search_labeller *labeller,
-                                               const char *root);
+enum fc_err fc_search_reading_json(struct fc_json *json, const struct fc_search_reading *reading,
+                                   const struct fc_search_labeller *labeller, const char *root);
 
 #endif

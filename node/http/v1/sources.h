@@ -12,8 +12,7 @@ bool fc_api_source_find(struct fc_http_call *call, struct fc_source *source);
 
 /* Like fc_source_list, but leaves out the sources that providers added in the browser. The caller
  * frees `*list`. */
-FC_MUST_USE enum fc_err fc_api_source_list(struct fc_http_call *call, struct fc_source **list,
-                                           size_t *count);
+enum fc_err fc_api_source_list(struct fc_http_call *call, struct fc_source **list, size_t *count);
 
 /* Appends the metrics of all sources, in Prometheus' text format. */
 void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out);

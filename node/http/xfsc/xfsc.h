@@ -38,27 +38,27 @@ bool fc_xfsc_is_identity(struct fc_span media_type);
 
 /* Fills in all but the entry; `hold` backs content and publisher. FC_E_NOMEM, store errors; a
  * content that is not here, or is not to be `read`, leaves `content` empty and says why. */
-FC_MUST_USE enum fc_err fc_xfsc_asset_load(struct fc_replica *replica,
-                                           const struct fc_hash *participant,
-                                           const struct fc_entry *entry, bool read,
-                                           struct fc_buf *hold, struct fc_xfsc_asset *out);
+enum fc_err fc_xfsc_asset_load(struct fc_replica *replica,
+                               const struct fc_hash *participant,
+                               const struct fc_entry *entry, bool read,
+                               struct fc_buf *hold, struct fc_xfsc_asset *out);
 /* Entries whose own id that is, in all feeds, the one of `first` before the others (NULL:
  * nobody's), and those by precedence (store/derived/changelog/precedence.h). */
-FC_MUST_USE enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
-                                      const struct fc_hash *first, fc_asset_found *each, void *ctx);
+enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
+                          const struct fc_hash *first, fc_asset_found *each, void *ctx);
 /* In the same order, of a feed the newest first, those whose documents are about it, and which have
  * another id of their own.
  * Only when fc_xfsc_ready says so. FC_E_BOUND: there are more than are shown. */
-FC_MUST_USE enum fc_err fc_xfsc_about(struct fc_replica *replica, struct fc_span id,
-                                      const struct fc_hash *first, fc_asset_found *each, void *ctx);
+enum fc_err fc_xfsc_about(struct fc_replica *replica, struct fc_span id,
+                          const struct fc_hash *first, fc_asset_found *each, void *ctx);
 /* Whether the search index can be asked. False: it is being rebuilt, and the call goes on with
  * `again` in a moment, or has waited too long and was refused. */
 bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again);
 /* Both, but DID documents of that id last: a credential about a DID is not what says its keys.
  * Conditions and errors of fc_xfsc_about. */
-FC_MUST_USE enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
-                                       const struct fc_hash *first, fc_asset_found *each,
-                                       void *ctx);
+enum fc_err fc_xfsc_called(struct fc_replica *replica, struct fc_span id,
+                           const struct fc_hash *first, fc_asset_found *each,
+                           void *ctx);
 struct fc_xfsc_found {
     bool about;     /* the first is about the id and has another key */
     bool truncated; /* there are more than were shown */

@@ -27,9 +27,7 @@ struct fc_xfsc_history {
 };
 
 /* Reads the history of a participant's entry. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_xfsc_history_read(struct fc_replica *replica,
-                                             const struct fc_hash *participant,
-                                             const struct fc_entry *entry,
-                                             struct fc_xfsc_history *out);
+enum fc_err fc_xfsc_history_read(struct fc_replica *replica, const struct fc_hash *participant,
+                                 const struct fc_entry *entry, struct fc_xfsc_history *out);
 
 #endif

@@ -104,23 +104,22 @@ struct fc_crawl_setup {
  * - FC_E_BOUND: a page is too large, or there are too many.
  * - FC_E_FORMAT: a required page is not a catalogue page.
  * - FC_E_FULL: there is too little disk space. */
-FC_MUST_USE enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *crawl,
-                                     struct fc_error *error);
+enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *crawl,
+                         struct fc_error *error);
 
 /* Reads a page's body; `body` must be empty. */
-FC_MUST_USE enum fc_err fc_crawl_read_body(const struct fc_crawl *crawl,
-                                           const struct fc_crawl_page *page,
-                                           struct fc_spill_text *body);
+enum fc_err fc_crawl_read_body(const struct fc_crawl *crawl, const struct fc_crawl_page *page,
+                               struct fc_spill_text *body);
 
 /* Call after processing all pages. Saves the list of pages for the next crawl, and deletes the
  * bodies. With `keeps_bodies`, it deletes only those that no page uses any more. */
-FC_MUST_USE enum fc_err fc_crawl_commit(const struct fc_crawl *crawl);
+enum fc_err fc_crawl_commit(const struct fc_crawl *crawl);
 
 /* Deletes the bodies, as if this crawl had fetched nothing. */
-FC_MUST_USE enum fc_err fc_crawl_discard(const struct fc_crawl *crawl);
+enum fc_err fc_crawl_discard(const struct fc_crawl *crawl);
 
 /* Deletes all bodies, and forgets earlier crawls too. */
-FC_MUST_USE enum fc_err fc_crawl_forget(const struct fc_crawl *crawl);
+enum fc_err fc_crawl_forget(const struct fc_crawl *crawl);
 void fc_crawl_finish(struct fc_crawl *crawl);
 
 #endif

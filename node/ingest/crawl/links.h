@@ -7,7 +7,6 @@
 /* Resolves `link` against `page_url`, and adds it to the page's links. A portal behind a proxy
  * often writes its internal host name in links. So a link to the same path on another host is
  * rewritten to use the host of `page_url`. */
-FC_MUST_USE enum fc_err fc_links_add(struct fc_crawl_page *page, const char *page_url,
-                                     const char *link);
+enum fc_err fc_links_add(struct fc_crawl_page *page, const char *page_url, const char *link);
 
 #endif

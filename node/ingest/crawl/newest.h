@@ -9,13 +9,12 @@
 
 /* Adds a version of the document whose IRI is `name`. Fails like fc_rdf_add, with FC_E_FORMAT,
  * FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes);
+enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes);
 
 /* Calls `each` with the newest version of each document. The graph must have been sorted. A result
  * other than FC_OK stops the iteration and is returned. */
-FC_MUST_USE enum fc_err fc_newest_each(const struct fc_rdf *rdf, void *ctx,
-                                       enum fc_err (*each)(void *ctx, const char *name,
-                                                           struct fc_span bytes));
+enum fc_err fc_newest_each(const struct fc_rdf *rdf, void *ctx,
+                           enum fc_err (*each)(void *ctx, const char *name, struct fc_span bytes));
 
 /* Whether these bytes are a document of that name, the newest or an earlier one. */
 bool fc_newest_has(const struct fc_rdf *rdf, const char *name, struct fc_span bytes);

@@ -21,8 +21,7 @@ struct fc_page_download {
 
 /* Downloads the page and fills in the results. Errors and `error` are as for fc_crawl_run,
  * including FC_E_FULL. */
-FC_MUST_USE enum fc_err fc_page_download_run(struct fc_page_download *download,
-                                             struct fc_error *error);
+enum fc_err fc_page_download_run(struct fc_page_download *download, struct fc_error *error);
 
 /* Sleeps for `ms` milliseconds, even if signals arrive. */
 void fc_answer_rest(uint64_t ms);

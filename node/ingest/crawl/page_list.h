@@ -13,32 +13,31 @@ struct fc_page_list { /* sorted by URL */
 
 /* Loads a list, which the caller finishes. It is empty if the file does not exist. Invalid lines
  * are ignored. Returns FC_E_IO or FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_page_list_read(const char *folder, const char *file,
-                                          struct fc_page_list *list);
+enum fc_err fc_page_list_read(const char *folder, const char *file, struct fc_page_list *list);
 void fc_page_list_finish(struct fc_page_list *list);
 const struct fc_crawl_page *fc_page_list_find(const struct fc_page_list *list, const char *url);
 
 /* Appends one page's line to the file. */
-FC_MUST_USE enum fc_err fc_page_list_append(const char *folder, const char *file,
-                                            const struct fc_crawl_page *page);
+enum fc_err fc_page_list_append(const char *folder, const char *file,
+                                const struct fc_crawl_page *page);
 
 /* Replaces the file with these pages. */
-FC_MUST_USE enum fc_err fc_page_list_write(const char *folder, const char *file,
-                                           const struct fc_crawl_page *pages, size_t count);
+enum fc_err fc_page_list_write(const char *folder, const char *file,
+                               const struct fc_crawl_page *pages, size_t count);
 
 /* Appends a page that has only its URL to a growing array, which fc_page_list_free frees. This
  * function and the setters below copy their strings, and fail only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t *cap,
-                                         const char *url);
-FC_MUST_USE enum fc_err fc_page_set_headers(struct fc_crawl_page *page, const char *type,
-                                            const char *etag, const char *modified);
+enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t *cap,
+                             const char *url);
+enum fc_err fc_page_set_headers(struct fc_crawl_page *page, const char *type, const char *etag,
+                                const char *modified);
 
 /* Records the URL after redirects. `url` may be NULL or "" if there were none. */
-FC_MUST_USE enum fc_err fc_page_set_redirect(struct fc_crawl_page *page, const char *url);
+enum fc_err fc_page_set_redirect(struct fc_crawl_page *page, const char *url);
 
 /* Adds a link to a following page. The URL is compared only with the page's first few links, so it
  * may be added twice. That is harmless, because the crawl queues each URL once. */
-FC_MUST_USE enum fc_err fc_page_add_link(struct fc_crawl_page *page, const char *url);
+enum fc_err fc_page_add_link(struct fc_crawl_page *page, const char *url);
 void fc_page_list_free(struct fc_crawl_page *pages, size_t count);
 
 #endif

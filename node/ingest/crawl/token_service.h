@@ -10,9 +10,8 @@ struct fc_token_service;
 
 /* Creates a client. `supply` has the service's URL, the client id and the scopes, and `secret` is
  * the client secret. Both must outlive the client. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_token_service_create(const struct fc_token_supply *supply,
-                                                struct fc_span secret,
-                                                struct fc_token_service **service);
+enum fc_err fc_token_service_create(const struct fc_token_supply *supply, struct fc_span secret,
+                                    struct fc_token_service **service);
 
 /* Accepts NULL. */
 void fc_token_service_destroy(struct fc_token_service *service);
@@ -20,8 +19,8 @@ void fc_token_service_destroy(struct fc_token_service *service);
 /* Appends a new bearer token. Returns FC_E_IO if the service is temporarily unavailable;
  * FC_E_DENIED if it gave no token. `error` quotes nothing from the response but a standard error
  * code, because harvest reports are public. May fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_token_service_get(struct fc_token_service *service, struct fc_buf *token,
-                                             struct fc_error *error);
+enum fc_err fc_token_service_get(struct fc_token_service *service, struct fc_buf *token,
+                                 struct fc_error *error);
 
 /* Overwrites a buffer that holds a secret, and frees it. */
 void fc_token_wipe_buffer(struct fc_buf *secret);

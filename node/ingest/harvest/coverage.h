@@ -33,10 +33,9 @@ struct fc_coverage {
  *
  * Even an unchanged source is read again if an entry was missing last time, and another harvest
  * must confirm that. Errors and `error` are as for fc_download_run. */
-FC_MUST_USE enum fc_err fc_coverage_download(struct fc_coverage *coverage,
-                                             struct fc_harvest_state *state,
-                                             struct fc_download *download, bool changes_allowed,
-                                             struct fc_error *error);
+enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest_state *state,
+                                 struct fc_download *download, bool changes_allowed,
+                                 struct fc_error *error);
 
 /* Records that an offer was held for its price. The harvest then counts as partial, so it deletes
  * nothing, and the next one reads that offer again. */

@@ -43,7 +43,7 @@ struct fc_deletion_result {            /* all zero is empty */
 
 /* Deletes the missing entries for which there is evidence. The caller finishes `result->kept`.
  * Returns the errors of calls to the node, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
-                                               struct fc_deletion_result *result);
+enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
+                                   struct fc_deletion_result *result);
 
 #endif

@@ -24,7 +24,7 @@ struct fc_discovery {
 /* Searches for the catalogue and fills in the results. Returns FC_E_MISSING if there is none,
  * FC_E_ARG if the URL is invalid, and FC_E_AGAIN or FC_E_DENIED if the server failed or refused,
  * each with a message in `error`; or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_discover_catalogue(struct fc_discovery *discovery);
+enum fc_err fc_discover_catalogue(struct fc_discovery *discovery);
 
 /* Finds the catalogue that a web page links to in its head, and returns false if there is none.
  * Exposed for tests. */

@@ -48,16 +48,16 @@ struct fc_download {
 
 /* Crawls the source and assembles its catalogue. Errors and `error` are as for fc_crawl_run. Call
  * fc_download_finish in any case. */
-FC_MUST_USE enum fc_err fc_download_run(struct fc_download *download, struct fc_error *error);
+enum fc_err fc_download_run(struct fc_download *download, struct fc_error *error);
 
 /* Discards the downloaded pages, so that the next harvest fetches them again. Call it when they
  * hold nothing usable, with the reason in `err`. Returns `err`, unless the discarding itself
  * fails. */
-FC_MUST_USE enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err);
+enum fc_err fc_download_reject(struct fc_download *download, enum fc_err err);
 void fc_download_finish(struct fc_download *download);
 
 /* Creates a temporary folder for a crawl that keeps no state, or returns FC_E_IO. */
-FC_MUST_USE enum fc_err fc_download_folder_create(char folder[PATH_MAX]);
+enum fc_err fc_download_folder_create(char folder[PATH_MAX]);
 void fc_download_folder_remove(const char *folder);
 
 #endif

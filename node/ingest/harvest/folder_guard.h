@@ -12,7 +12,7 @@ struct fc_folder_guard { /* all zero: not started */
 };
 
 /* Forks the process that will remove `folder`, or returns FC_E_IO. */
-FC_MUST_USE enum fc_err fc_folder_guard_start(struct fc_folder_guard *guard, const char *folder);
+enum fc_err fc_folder_guard_start(struct fc_folder_guard *guard, const char *folder);
 
 /* Returns once the folder has been removed. */
 void fc_folder_guard_finish(struct fc_folder_guard *guard);

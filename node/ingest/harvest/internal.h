@@ -16,9 +16,8 @@
  * request. Changes `source->kind` if the server answers as CSW, and stores it unless `dry_run`. If
  * the server fails, nothing changes. The caller holds the source's lock. Returns file errors, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
-                                               struct fc_crawl_credential *credential,
-                                               bool dry_run);
+enum fc_err fc_source_upgrade_kind(const struct fc_home *home, struct fc_source *source,
+                                   struct fc_crawl_credential *credential, bool dry_run);
 
 /* -- provider_source.c ------------------------------------------------------------------------- */
 
@@ -45,33 +44,29 @@ void fc_provider_harvest_end(struct fc_provider_harvest *harvest);
 /* Discovers and stores the catalogue of a source that a provider added, unless it is already known.
  * Returns the errors of fc_discover_catalogue, with a message in `error`, and those of
  * fc_source_write. */
-FC_MUST_USE enum fc_err fc_provider_source_discover(const struct fc_home *home,
-                                                    struct fc_source *source,
-                                                    struct fc_crawl_credential *credential,
-                                                    bool dry_run, struct fc_error *error);
+enum fc_err fc_provider_source_discover(const struct fc_home *home, struct fc_source *source,
+                                        struct fc_crawl_credential *credential, bool dry_run,
+                                        struct fc_error *error);
 
 /* -- source_keys.c ----------------------------------------------------------------------------- */
 
 /* Reads the source's public keys into `mine`. Reads all keys of the other sources that publish to
  * the same feed into `others`. Both lists are sorted, and the caller frees them. Returns FC_E_IO,
  * FC_E_NOMEM, or FC_E_FORMAT if a file is damaged. */
-FC_MUST_USE enum fc_err fc_source_keys_load(const struct fc_home *home,
-                                            const struct fc_source *source,
-                                            struct fc_harvest_keys *mine,
-                                            struct fc_harvest_keys *others);
+enum fc_err fc_source_keys_load(const struct fc_home *home, const struct fc_source *source,
+                                struct fc_harvest_keys *mine, struct fc_harvest_keys *others);
 
 /* Reads one key list of the source called `name`, and appends it to `keys` without sorting. `file`
  * is one of the file names in node/state/sources/published.h. Errors are as for
  * fc_source_keys_load. */
-FC_MUST_USE enum fc_err fc_source_keys_load_file(const struct fc_home *home, const char *name,
-                                                 const char *file, struct fc_harvest_keys *keys);
+enum fc_err fc_source_keys_load_file(const struct fc_home *home, const char *name, const char *file,
+                                     struct fc_harvest_keys *keys);
 /* Replaces one key list of the source called `name` with `keys`. */
-FC_MUST_USE enum fc_err fc_source_keys_save(const struct fc_home *home, const char *name,
-                                            const char *file, const struct fc_harvest_keys *keys);
+enum fc_err fc_source_keys_save(const struct fc_home *home, const char *name, const char *file,
+                                const struct fc_harvest_keys *keys);
 /* The same, but an empty list leaves no file. */
-FC_MUST_USE enum fc_err fc_source_keys_save_or_remove(const struct fc_home *home, const char *name,
-                                                      const char *file,
-                                                      const struct fc_harvest_keys *keys);
+enum fc_err fc_source_keys_save_or_remove(const struct fc_home *home, const char *name,
+                                          const char *file, const struct fc_harvest_keys *keys);
 
 /* -- unowned.c --------------------------------------------------------------------------------- */
 
@@ -91,6 +86,6 @@ struct fc_unowned {
  * of this source. The search covers the public entries and those of the source's group. Writes
  * their keys to the file `unowned` in the source's folder, and their number to `*count`. Returns
  * file errors, and those of calls to the node. */
-FC_MUST_USE enum fc_err fc_unowned_write_list(const struct fc_unowned *search, uint64_t *count);
+enum fc_err fc_unowned_write_list(const struct fc_unowned *search, uint64_t *count);
 
 #endif

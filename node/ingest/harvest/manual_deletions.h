@@ -25,19 +25,18 @@ struct fc_manual_deletion_search { /* all borrowed; the lists are sorted */
 };
 
 /* Fills in the empty `out` from the source's files and the search. Returns file errors. */
-FC_MUST_USE enum fc_err fc_manual_deletions_find(const struct fc_manual_deletion_search *search,
-                                                 struct fc_manual_deletions *out);
+enum fc_err fc_manual_deletions_find(const struct fc_manual_deletion_search *search,
+                                     struct fc_manual_deletions *out);
 
 /* Stores both lists. Call it before anything is published. Returns file errors. */
-FC_MUST_USE enum fc_err fc_manual_deletions_save(const struct fc_home *home, const char *source,
-                                                 const struct fc_manual_deletions *deletions);
+enum fc_err fc_manual_deletions_save(const struct fc_home *home, const char *source,
+                                     const struct fc_manual_deletions *deletions);
 
 /* After publishing: stores which of the unpublished keys, and of the keys in `moved` to another
  * audience, the feed lacks. Sets `source->feed_version`. Returns file errors, and those of calls to
  * the node. */
-FC_MUST_USE enum fc_err fc_manual_deletions_end(const struct fc_publisher *publisher,
-                                                struct fc_source *source,
-                                                const struct fc_harvest_keys *moved);
+enum fc_err fc_manual_deletions_end(const struct fc_publisher *publisher, struct fc_source *source,
+                                    const struct fc_harvest_keys *moved);
 
 void fc_manual_deletions_finish(struct fc_manual_deletions *deletions);
 

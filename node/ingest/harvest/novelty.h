@@ -9,9 +9,8 @@
 /* Sets `page->waste`, a penalty that is 0 if the page has new entries. `seen` holds hashes of the
  * entries of earlier pages, and this page's are added to it. `catalogue` must hold only what was
  * parsed from this page's `body`. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen,
-                                               const struct fc_harvester *harvester,
-                                               const struct fc_catalogue *catalogue,
-                                               struct fc_span body, struct fc_crawl_page *page);
+enum fc_err fc_novelty_assess_page(struct fc_hash_map *seen, const struct fc_harvester *harvester,
+                                   const struct fc_catalogue *catalogue, struct fc_span body,
+                                   struct fc_crawl_page *page);
 
 #endif

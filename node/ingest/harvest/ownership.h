@@ -62,26 +62,25 @@ void fc_ownership_finish(struct fc_ownership *ownership);
 
 /* Fills in the empty `out`, which the caller finishes. Changes nothing on disk. Returns file
  * errors, and those of calls to the node. */
-FC_MUST_USE enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
-                                            struct fc_ownership *out);
+enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
+                                struct fc_ownership *out);
 
 /* Turns key hashes back into text. For each of the request's records whose key hash is in the
  * sorted `keys`, adds the key to `names`. May fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
-                                                  const struct fc_harvest_keys *keys,
-                                                  struct fc_harvest_names *names);
+enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
+                                      const struct fc_harvest_keys *keys,
+                                      struct fc_harvest_names *names);
 
 /* Stores the claimed and foreign keys. Call it before anything is published. Returns file
  * errors. */
-FC_MUST_USE enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
-                                          const struct fc_ownership *ownership);
+enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
+                              const struct fc_ownership *ownership);
 
 /* Computes a hash of the current state of the public entries that are in `own` or are foreign to
  * the source. While that hash stays the same, a harvest of unchanged records has nothing to do. The
  * hash is never 0. Errors are as for fc_ownership_decide. */
-FC_MUST_USE enum fc_err fc_ownership_digest(const struct fc_publisher *publisher,
-                                            const char *source, const struct fc_harvest_keys *own,
-                                            const struct fc_harvest_keys *other_sources,
-                                            uint64_t *digest);
+enum fc_err fc_ownership_digest(const struct fc_publisher *publisher, const char *source,
+                                const struct fc_harvest_keys *own,
+                                const struct fc_harvest_keys *other_sources, uint64_t *digest);
 
 #endif

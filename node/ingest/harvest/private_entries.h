@@ -32,26 +32,24 @@ void fc_private_crawl_finish(struct fc_private_crawl *crawl);
  * the result with the download `anonymous`, and writes the differences to `out`. If
  * `anonymous_succeeded` is false, every entry counts as hidden. Errors and `error` are as for
  * fc_download_run. Finish `crawl` and `out` in any case. */
-FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous,
-                                                bool anonymous_succeeded,
-                                                struct fc_crawl_credential *credential,
-                                                struct fc_private_crawl *crawl,
-                                                struct fc_private_entries *out,
-                                                struct fc_error *error);
+enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool anonymous_succeeded,
+                                    struct fc_crawl_credential *credential,
+                                    struct fc_private_crawl *crawl, struct fc_private_entries *out,
+                                    struct fc_error *error);
 
 /* For a source whose audience nobody has chosen. `download` was made with the credential. Adds to
  * `out->hidden` those of its entries that are not in the sorted `known`, and that a download
  * without the credential lacks or shows differently. If that download fails, they all count as
  * hidden. */
-FC_MUST_USE enum fc_err fc_private_entries_find_new(const struct fc_download *download,
-                                                    const struct fc_harvest_keys *known,
-                                                    struct fc_private_entries *out);
+enum fc_err fc_private_entries_find_new(const struct fc_download *download,
+                                        const struct fc_harvest_keys *known,
+                                        struct fc_private_entries *out);
 
 void fc_private_entries_finish(struct fc_private_entries *entries);
 
 /* Discards a source's cached pages when it switches between anonymous and authenticated crawls: a
  * page that was fetched with the credential must never be reused without it. Returns file
  * errors. */
-FC_MUST_USE enum fc_err fc_private_entries_set_cache_mode(const char *folder, bool anonymous);
+enum fc_err fc_private_entries_set_cache_mode(const char *folder, bool anonymous);
 
 #endif

@@ -40,7 +40,7 @@ void fc_probes_offer_control(struct fc_probes *probes, const char *key);
 
 /* Sends the requests. Sets an absence's `proven` if the record is gone, and otherwise increments
  * its `probes`. Stops at the first sign that the server is busy. Only FC_E_NOMEM is an error. */
-FC_MUST_USE enum fc_err fc_probes_run(struct fc_probes *probes);
+enum fc_err fc_probes_run(struct fc_probes *probes);
 
 /* Asks whether the source still serves an entry's record. That needs no controls, and does not
  * count towards FC_PROBES_MAX. Call it after fc_probes_run. */

@@ -21,13 +21,12 @@
 
 /* Call before a harvest publishes, with the source's keys so far. `keeps_pages` says whether its
  * pages stay on disk after the harvest. */
-FC_MUST_USE enum fc_err fc_removed_text_begin(const struct fc_publisher *publisher,
-                                              const char *name, const struct fc_harvest_keys *keys,
-                                              bool keeps_pages);
+enum fc_err fc_removed_text_begin(const struct fc_publisher *publisher, const char *name,
+                                  const struct fc_harvest_keys *keys, bool keeps_pages);
 
 /* Call afterwards, with the source's new keys. */
-FC_MUST_USE enum fc_err fc_removed_text_end(const struct fc_publisher *publisher, const char *name,
-                                            const struct fc_harvest_keys *keys, bool keeps_pages);
+enum fc_err fc_removed_text_end(const struct fc_publisher *publisher, const char *name,
+                                const struct fc_harvest_keys *keys, bool keeps_pages);
 
 /* Whether the pages must be erased; also true if that cannot be determined. It stays true while an
  * entry is taken down, because every download can bring its text back. */

@@ -21,14 +21,14 @@ void fc_restore_risks_finish(struct fc_restore_risks *risks);
 /* Finds the deleted entries that the source would bring back. The
  * other two risks are already in `ownership`, as `disclosed` and `regrouped`. Changes nothing on
  * disk. */
-FC_MUST_USE enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
-                                              const struct fc_ownership *ownership,
-                                              struct fc_restore_risks *risks);
+enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
+                                  const struct fc_ownership *ownership,
+                                  struct fc_restore_risks *risks);
 
 /* Adds the keys that the feed has deleted after version `since`, as far as this node has its
  * history. */
-FC_MUST_USE enum fc_err fc_keys_deleted_since(const struct fc_publisher *publisher,
-                                              fc_version since, struct fc_harvest_keys *keys);
+enum fc_err fc_keys_deleted_since(const struct fc_publisher *publisher, fc_version since,
+                                  struct fc_harvest_keys *keys);
 
 /* Describes the risks in a clause such as "it would bring back 1 entry deleted since the backup",
  * or writes "" if there are none. The risks in the bit mask `ignored` are left out. Returns the

@@ -19,26 +19,22 @@
 
 /* Call this if no peer could confirm that the restored feed is current. Pauses and saves the source
  * if it is set to make everything public that its token or password can read. */
-FC_MUST_USE enum fc_err fc_restored_source_pause_unconfirmed(const struct fc_home *home,
-                                                             struct fc_source *source);
+enum fc_err fc_restored_source_pause_unconfirmed(const struct fc_home *home,
+                                                 struct fc_source *source);
 
 /* Runs the check at the end of a restore. Pauses and saves the source if its entries have changed
  * since the backup. */
-FC_MUST_USE enum fc_err fc_restored_source_compare(const struct fc_home *home,
-                                                   struct fc_client *client,
-                                                   const struct fc_hash *participant,
-                                                   struct fc_source *source);
+enum fc_err fc_restored_source_compare(const struct fc_home *home, struct fc_client *client,
+                                       const struct fc_hash *participant, struct fc_source *source);
 
 /* Pauses the source if the operator has not accepted all of the risks, or else resumes it, and
  * stores that. */
-FC_MUST_USE enum fc_err fc_restored_source_pause_or_resume(const struct fc_home *home,
-                                                           struct fc_source *source,
-                                                           const struct fc_restore_risks *risks,
-                                                           const struct fc_ownership *ownership);
+enum fc_err fc_restored_source_pause_or_resume(const struct fc_home *home, struct fc_source *source,
+                                               const struct fc_restore_risks *risks,
+                                               const struct fc_ownership *ownership);
 
 /* Ends the checks: the source is an ordinary one from now on. Call it after a complete harvest
  * whose risks had `is_certain` set. */
-FC_MUST_USE enum fc_err fc_restored_source_end_checks(const struct fc_home *home,
-                                                      struct fc_source *source);
+enum fc_err fc_restored_source_end_checks(const struct fc_home *home, struct fc_source *source);
 
 #endif

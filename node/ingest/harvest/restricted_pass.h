@@ -28,25 +28,23 @@ struct fc_restricted_pass { /* all zero is empty */
 };
 
 /* Reads the state of earlier harvests. The arguments are borrowed. Returns file errors. */
-FC_MUST_USE enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass,
-                                                const struct fc_home *home,
-                                                const struct fc_source *source, const char *folder);
+enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struct fc_home *home,
+                                    const struct fc_source *source, const char *folder);
 void fc_restricted_pass_finish(struct fc_restricted_pass *pass);
 
 /* Prepares for the first pass, which publishes the public records. Call it before anything is
  * published. It checks that the group can be used. It sets up `publisher` so that public entries
  * may replace this source's restricted offers. It adds all other restricted offers of the feed to
  * `others`, the sorted keys that the first pass must not write. Returns the errors of the node. */
-FC_MUST_USE enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
-                                                   struct fc_publisher *publisher,
-                                                   struct fc_harvest_keys *others);
+enum fc_err fc_restricted_pass_prepare(struct fc_restricted_pass *pass,
+                                       struct fc_publisher *publisher,
+                                       struct fc_harvest_keys *others);
 
 /* Publishes the records to the group, and deletes the entries that are gone or have the wrong
  * audience. Call it after the public pass, even for a source that no longer has a group. `plan`
  * gives the publisher and the limit on deletions, and `plan->others` the keys to leave alone.
  * Returns the errors of the node and of files. */
-FC_MUST_USE enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass,
-                                               const struct fc_harvest *plan);
+enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct fc_harvest *plan);
 
 /* Call this when the crawl has failed with `err`. If the message in `error` may quote a private
  * record, it is sent to `reporter`, and replaced with a general one that is safe to store. */

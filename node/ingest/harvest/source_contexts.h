@@ -25,8 +25,8 @@ struct fc_source_contexts { /* set the first two; the rest starts as zero */
 /* Reads the context at `url` into `content`. This is a callback for store/rdf/contexts/contexts.h:
  * `ctx` is a struct fc_source_contexts, and `publisher` is unused. A cached copy is used for a day
  * without asking the server, and after that whenever the download fails. */
-FC_MUST_USE enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher,
-                                               struct fc_span url, struct fc_buf *content);
+enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher, struct fc_span url,
+                                   struct fc_buf *content);
 /* Whether a context could not be downloaded and had no cached copy. */
 bool fc_source_contexts_failed(const struct fc_source_contexts *contexts);
 

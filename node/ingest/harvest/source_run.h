@@ -48,14 +48,14 @@ struct fc_source_run;
 /* Locks the source, and reloads its settings into `source`. The arguments are borrowed. Returns
  * FC_E_DENIED if the node was restored and must catch up first; FC_E_PROTECTED if the restore has
  * paused the source; FC_E_LOCKED if another process is harvesting it, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
-                                           const struct fc_harvest_options *options,
-                                           struct fc_source_run **run);
+enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
+                               const struct fc_harvest_options *options,
+                               struct fc_source_run **run);
 
 /* Harvests once and updates the source, which is saved unless this is a dry run. `contexts` is the
  * folder with the operator's JSON-LD contexts, or NULL. `result` is also set after an error. */
-FC_MUST_USE enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *contexts,
-                                              struct fc_harvest_result *result);
+enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *contexts,
+                                  struct fc_harvest_result *result);
 void fc_source_run_close(struct fc_source_run *run);
 
 #endif

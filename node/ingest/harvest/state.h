@@ -68,10 +68,10 @@ struct fc_harvest_state { /* all zero is empty */
 };
 
 /* A missing or damaged file reads as empty. Returns file errors. */
-FC_MUST_USE enum fc_err fc_harvest_state_read(const char *folder, const char *name,
-                                              struct fc_harvest_state *state);
-FC_MUST_USE enum fc_err fc_harvest_state_write(const char *folder, const char *name,
-                                               const struct fc_harvest_state *state);
+enum fc_err fc_harvest_state_read(const char *folder, const char *name,
+                                  struct fc_harvest_state *state);
+enum fc_err fc_harvest_state_write(const char *folder, const char *name,
+                                   const struct fc_harvest_state *state);
 void fc_harvest_state_finish(struct fc_harvest_state *state);
 
 /* NULL if the entry was not missing. */
@@ -100,10 +100,9 @@ struct fc_harvest_state_keys {
 /* Updates `state->records` from an inventory, and fills in `keys`. Records that the inventory does
  * not mention are dropped if `is_complete` is set, and otherwise kept. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
-                                                const struct fc_inventory *inventory,
-                                                bool is_complete,
-                                                struct fc_harvest_state_keys *keys);
+enum fc_err fc_harvest_state_update(struct fc_harvest_state *state,
+                                    const struct fc_inventory *inventory, bool is_complete,
+                                    struct fc_harvest_state_keys *keys);
 void fc_harvest_state_keys_finish(struct fc_harvest_state_keys *keys);
 
 #endif

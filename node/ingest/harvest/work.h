@@ -71,58 +71,56 @@ static inline bool fc_work_is_incomplete(const struct fc_harvest_work *work)
 /* -- work_crawl.c ------------------------------------------------------------------------------ */
 
 /* Downloads the source, with one crawl or both. On failure, the message is in `work->error`. */
-FC_MUST_USE enum fc_err fc_work_crawl(struct fc_harvest_work *work);
+enum fc_err fc_work_crawl(struct fc_harvest_work *work);
 
 /* Callback for struct fc_download, when the pages are those of the last complete harvest. Sets
  * `*repeated` to whether the feed still holds what that harvest published. */
-FC_MUST_USE enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated);
+enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated);
 
 /* The `keep_keys` callback of struct fc_download. Gives the records of a DKAN portal the keys under
  * which the feed already has them (node/ingest/import/dkan_keys.h). */
-FC_MUST_USE enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue);
+enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue);
 
 /* -- work_publish.c ---------------------------------------------------------------------------- */
 
 /* Opens another connection as the source's participant. The caller disconnects it. */
-FC_MUST_USE enum fc_err fc_work_connect(const struct fc_harvest_work *work,
-                                        struct fc_publisher *publisher);
+enum fc_err fc_work_connect(const struct fc_harvest_work *work, struct fc_publisher *publisher);
 
 /* Connects `work->publisher`, unless it is connected. */
-FC_MUST_USE enum fc_err fc_work_open_publisher(struct fc_harvest_work *work);
+enum fc_err fc_work_open_publisher(struct fc_harvest_work *work);
 
 /* Publishes the public records, and deletes the entries that are gone or no longer public. */
-FC_MUST_USE enum fc_err fc_work_publish(struct fc_harvest_work *work);
+enum fc_err fc_work_publish(struct fc_harvest_work *work);
 
 /* Publishes the other records to the source's group, and adds them to the counts. */
-FC_MUST_USE enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work);
+enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work);
 
 /* -- work_exposure.c --------------------------------------------------------------------------- */
 
 /* These two do nothing unless an earlier release has signed the source's API key into its entries.
  * The first deletes the entries that have it in their own keys, and gives the source the keys that
  * replace those. Call it before the passes, with the publisher connected. */
-FC_MUST_USE enum fc_err fc_work_delete_exposed(struct fc_harvest_work *work);
+enum fc_err fc_work_delete_exposed(struct fc_harvest_work *work);
 
 /* After both passes: records that the entries are free of the API key. Returns file errors. */
-FC_MUST_USE enum fc_err fc_work_end_exposure(struct fc_harvest_work *work);
+enum fc_err fc_work_end_exposure(struct fc_harvest_work *work);
 
 /* -- work_list.c ------------------------------------------------------------------------------- */
 
 /* These three do nothing unless the source is a price list. On failure, the message is in
  * `work->error`. Call the first before the crawl. */
-FC_MUST_USE enum fc_err fc_work_load_list(struct fc_harvest_work *work);
+enum fc_err fc_work_load_list(struct fc_harvest_work *work);
 
 /* Returns FC_E_FORMAT if the list must not be published. Sets `*may_replace` if the feed's entries
  * with its keys are from the same list, as they are after an import. */
-FC_MUST_USE enum fc_err fc_work_check_list(struct fc_harvest_work *work, bool *may_replace);
+enum fc_err fc_work_check_list(struct fc_harvest_work *work, bool *may_replace);
 
 /* After both passes: counts the records that failed, and publishes the list entry. */
-FC_MUST_USE enum fc_err fc_work_end_list(struct fc_harvest_work *work);
+enum fc_err fc_work_end_list(struct fc_harvest_work *work);
 
 /* Compares the list with the last harvest, and adds the warnings of drift.h to it. Returns
  * FC_E_FORMAT if a column that the last harvest filled is now empty throughout. */
-FC_MUST_USE enum fc_err fc_work_check_drift(struct fc_harvest_work *work,
-                                            struct fc_price_list *list);
+enum fc_err fc_work_check_drift(struct fc_harvest_work *work, struct fc_price_list *list);
 
 /* Adds the records on which the mapping failed to the report. */
 void fc_work_count_list_failures(struct fc_harvest_work *work);
@@ -140,14 +138,14 @@ static inline bool fc_work_is_mirror(const struct fc_harvest_work *work)
 
 /* Does all that follows the crawl for such a source. On failure, the message is in `work->error`.
  */
-FC_MUST_USE enum fc_err fc_work_mirror(struct fc_harvest_work *work);
+enum fc_err fc_work_mirror(struct fc_harvest_work *work);
 
 /* -- work_report.c ----------------------------------------------------------------------------- */
 
 /* Sets the source's counts, its outcome and the time of its next harvest. `before` holds its counts
  * before this harvest, and `err` is the harvest's result. Saves the source and the report, except
  * in a dry run. Returns file errors. */
-FC_MUST_USE enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts before,
-                                       enum fc_err err);
+enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts before,
+                           enum fc_err err);
 
 #endif

@@ -32,7 +32,7 @@ struct fc_csw_response { /* initially zero, except for the callback */
 
 /* Parses a response. Invalid XML sets its `problem`, and is not an error. `diagnostics` may be
  * NULL. Returns FC_E_NOMEM or the callback's error on failure. */
-FC_MUST_USE enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *response,
-                                             struct fc_rdf_diagnostics *diagnostics);
+enum fc_err fc_csw_response_read(struct fc_span bytes, struct fc_csw_response *response,
+                                 struct fc_rdf_diagnostics *diagnostics);
 
 #endif

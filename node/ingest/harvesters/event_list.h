@@ -21,8 +21,8 @@ struct fc_event_list {
 
 /* Parses a page of the list. Fails with FC_E_FORMAT and a message in `error`, or with FC_E_BOUND or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
-                                            struct fc_error *error);
+enum fc_err fc_event_list_parse(struct fc_span body, struct fc_event_list *list,
+                                struct fc_error *error);
 
 /* Any function may be NULL. `id` is the event's, or NULL. An error ends the walk. */
 struct fc_event_visitor {
@@ -38,7 +38,7 @@ struct fc_event_visitor {
 };
 
 /* Visits the events in order. Errors: the visitor's, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_event_list_walk(const struct fc_event_list *list,
-                                           const struct fc_event_visitor *visitor);
+enum fc_err fc_event_list_walk(const struct fc_event_list *list,
+                               const struct fc_event_visitor *visitor);
 
 #endif

@@ -40,8 +40,7 @@ struct fc_follow;
 
 /* Copies `setup`, whose pointers must outlive the result. Returns FC_E_ARG if the URL is too long
  * or is not http or https, and the errors of fc_follow_position_load. */
-FC_MUST_USE enum fc_err fc_follow_create(const struct fc_follow_setup *setup,
-                                         struct fc_follow **follow);
+enum fc_err fc_follow_create(const struct fc_follow_setup *setup, struct fc_follow **follow);
 void fc_follow_destroy(struct fc_follow *follow); /* NULL is fine */
 
 /* Reads the next page and saves the position. `*events` is 0 if nothing is new. Returns the errors
@@ -49,8 +48,7 @@ void fc_follow_destroy(struct fc_follow *follow); /* NULL is fine */
  * - FC_E_STALE if the service no longer knows the last event. The next call starts over.
  * - FC_E_AGAIN if the service or a document is temporarily unavailable.
  * - FC_E_DENIED, FC_E_IO, FC_E_BOUND or FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events,
-                                       struct fc_error *error);
+enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, struct fc_error *error);
 
 /* The wait after consecutive failures: it doubles from 1 s to 5 min. */
 uint64_t fc_follow_backoff_ms(unsigned failures);

@@ -28,9 +28,9 @@ struct fc_follow_position {
 /* Loads the position. `options` are those given for this run. If an earlier run skipped events for
  * lack of one of them, the position is rewound to those events. Returns FC_E_FORMAT if the file is
  * damaged, or file errors. Free `path` in any case. */
-FC_MUST_USE enum fc_err fc_follow_position_load(struct fc_follow_position *position,
-                                                const struct fc_home *home, unsigned options);
-FC_MUST_USE enum fc_err fc_follow_position_save(const struct fc_follow_position *position);
+enum fc_err fc_follow_position_load(struct fc_follow_position *position, const struct fc_home *home,
+                                    unsigned options);
+enum fc_err fc_follow_position_save(const struct fc_follow_position *position);
 
 /* Records that an event of the next page is skipped for lack of an option. */
 void fc_follow_position_note_skipped(struct fc_follow_position *position, unsigned option);

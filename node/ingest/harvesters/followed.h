@@ -18,17 +18,15 @@ struct fc_followed { /* all zero can be finished */
 /* Opens the file, or creates it. If the feed was followed before it had one, nothing says which
  * entries came from events. All present entries are then "inherited": an event may replace one
  * unless its document is dated earlier. */
-FC_MUST_USE enum fc_err fc_followed_init(struct fc_followed *followed,
-                                         const struct fc_publisher *publisher);
+enum fc_err fc_followed_init(struct fc_followed *followed, const struct fc_publisher *publisher);
 void fc_followed_finish(struct fc_followed *followed);
 
 /* Sets `*is_claimed` if the document may be published under this key, and then records it. */
-FC_MUST_USE enum fc_err fc_followed_claim(struct fc_followed *followed,
-                                          const struct fc_publisher *publisher,
-                                          const struct fc_hash *key_hash, struct fc_span document,
-                                          bool *is_claimed);
+enum fc_err fc_followed_claim(struct fc_followed *followed, const struct fc_publisher *publisher,
+                              const struct fc_hash *key_hash, struct fc_span document,
+                              bool *is_claimed);
 
 /* Makes the claims durable. */
-FC_MUST_USE enum fc_err fc_followed_sync(const struct fc_followed *followed);
+enum fc_err fc_followed_sync(const struct fc_followed *followed);
 
 #endif

@@ -11,7 +11,7 @@
  * gets the statements of its newest member, under the resource's own IRI. Deleted resources are
  * reported in `inventory`. A member that names no resource counts as a resource itself. Sorts
  * `stream`. The caller destroys `*state`. Fails with FC_E_NOMEM or FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_ldes_state_build(struct fc_rdf *stream, struct fc_rdf **state,
-                                            struct fc_inventory *inventory);
+enum fc_err fc_ldes_state_build(struct fc_rdf *stream, struct fc_rdf **state,
+                                struct fc_inventory *inventory);
 
 #endif

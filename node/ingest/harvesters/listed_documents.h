@@ -27,12 +27,12 @@ struct fc_listing_size fc_listing_size(const struct fc_rdf *rdf); /* accepts NUL
 /* Call this after the document at `url` was added to `rdf`, whose size until then was `before`.
  * Notes which dataset the new statements describe, for fc_listing_resolve. Returns FC_E_FORMAT if
  * the document had no statements, FC_E_BOUND, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_listing_record_document(struct fc_rdf *rdf,
-                                                   struct fc_listing_size before, const char *url);
+enum fc_err fc_listing_record_document(struct fc_rdf *rdf, struct fc_listing_size before,
+                                       const char *url);
 
 /* Joins the documents to the catalogue, after all pages were read. If a document's dataset has an
  * IRI other than the listed URL, the catalogue is made to list that IRI. A dataset without an IRI
  * gets the listed URL as its IRI. May fail with FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_listing_resolve(struct fc_catalogue *catalogue);
+enum fc_err fc_listing_resolve(struct fc_catalogue *catalogue);
 
 #endif

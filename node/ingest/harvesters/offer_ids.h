@@ -9,12 +9,11 @@
 #include "store/rdf/graph/rdf.h"
 
 /* Restores the earlier ids of the offers in a graph. Returns file errors. */
-FC_MUST_USE enum fc_err fc_offer_ids_restore(struct fc_rdf *rdf, const char *folder);
+enum fc_err fc_offer_ids_restore(struct fc_rdf *rdf, const char *folder);
 
 /* Saves the graph's ids. Stored ids that it lacks are kept in case their offers return, unless
  * `forget_others` is set. */
-FC_MUST_USE enum fc_err fc_offer_ids_save(const struct fc_rdf *rdf, const char *folder,
-                                          bool forget_others);
+enum fc_err fc_offer_ids_save(const struct fc_rdf *rdf, const char *folder, bool forget_others);
 
 /* The length of an id's stable prefix; 0 if the whole id is stable. Exposed for tests. */
 size_t fc_offer_id_stable_length(struct fc_span id);
@@ -22,6 +21,6 @@ size_t fc_offer_id_stable_length(struct fc_span id);
 /* Restores the earlier ids of restricted offers, and saves the graph's ids if `save` is set. These
  * use the file `restricted_offers`. A stable prefix would reveal the name of the offered asset, so
  * that file has only a hash of it. The graph is sorted afterwards. */
-FC_MUST_USE enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, bool save);
+enum fc_err fc_offer_ids_keep_hashed(struct fc_rdf *rdf, const char *folder, bool save);
 
 #endif

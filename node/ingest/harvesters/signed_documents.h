@@ -11,15 +11,14 @@
 /* Adds a document; the last one added under a key wins. One that cannot be an entry is reported in
  * the catalogue's diagnostics, under the name `place`. A `record_id` other than NULL puts it into
  * the inventory. Fails with FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_signed_documents_add(struct fc_catalogue *catalogue, const char *place,
-                                                const char *record_id, struct fc_span bytes);
+enum fc_err fc_signed_documents_add(struct fc_catalogue *catalogue, const char *place,
+                                    const char *record_id, struct fc_span bytes);
 
 /* Publishes the documents in `rdf` that are new or changed, as fc_harvest_run does for DCAT. It
  * deletes nothing. `harvest->mine` must hold the keys that the source has published before.
  * `harvest->absent` must be set, and receives those of them that are in the feed but not in
  * `rdf`. */
-FC_MUST_USE enum fc_err fc_signed_documents_publish(const struct fc_harvest *harvest,
-                                                    const struct fc_rdf *rdf,
-                                                    struct fc_harvest_counts *counts);
+enum fc_err fc_signed_documents_publish(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
+                                        struct fc_harvest_counts *counts);
 
 #endif

@@ -22,9 +22,8 @@
 /* On entry, `gone` has the keys of the feed's entries that the catalogue lacks, in the feed's
  * order. Moves those that cannot be attributed to the catalogue to `kept`. Returns the errors of
  * calls to the node and of reading the sources' keys, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
-                                              const struct fc_rdf *catalogue,
-                                              struct fc_harvest_names *gone,
-                                              struct fc_harvest_names *kept);
+enum fc_err fc_attribution_divide(const struct fc_publisher *publisher,
+                                  const struct fc_rdf *catalogue, struct fc_harvest_names *gone,
+                                  struct fc_harvest_names *kept);
 
 #endif

@@ -30,17 +30,17 @@ struct fc_compare_plan {
 };
 
 struct fc_feed_comparison;
-FC_MUST_USE enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
-                                          struct fc_feed_comparison **compare);
+enum fc_err fc_compare_create(const struct fc_compare_plan *plan,
+                              struct fc_feed_comparison **compare);
 void fc_compare_destroy(struct fc_feed_comparison *compare); /* NULL is fine */
 
 /* Queues a document, and processes the batch if it is full. Copies the strings and takes ownership
  * of `attachment`, even on error. Returns FC_E_NOMEM, or an error from the node or from `each`,
  * which may concern an earlier document. */
-FC_MUST_USE enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
-                                       struct fc_span document, void *attachment);
+enum fc_err fc_compare_add(struct fc_feed_comparison *compare, const char *key,
+                           struct fc_span document, void *attachment);
 
 /* Processes all pending documents. */
-FC_MUST_USE enum fc_err fc_compare_flush(struct fc_feed_comparison *compare);
+enum fc_err fc_compare_flush(struct fc_feed_comparison *compare);
 
 #endif

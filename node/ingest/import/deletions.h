@@ -15,8 +15,8 @@ bool fc_harvest_may_delete(const struct fc_harvest *harvest,
 struct fc_span fc_harvest_host_of(const char *iri);
 
 /* Deletes the entries and adds their number to the count. Errors are as for fc_publisher_send. */
-FC_MUST_USE enum fc_err fc_harvest_delete(struct fc_publisher *publisher,
-                                          const struct fc_harvest_names *keys, uint64_t *deleted);
+enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_harvest_names *keys,
+                              uint64_t *deleted);
 
 /* Deletes nothing, but warns of the labels that deleting these entries would invalidate. This is
  * for a dry run. Returns the number of keys. */

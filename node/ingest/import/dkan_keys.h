@@ -19,8 +19,7 @@ struct fc_key_owners {
 /* Renames each record to its legacy key if the feed has it under that key, in public or as a
  * restricted offer. Call it after fc_catalogue_close, and before any key is used. Returns the
  * errors of the node, FC_E_NOMEM or FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_dkan_keys_keep(const struct fc_publisher *publisher,
-                                          const struct fc_key_owners *owners,
-                                          struct fc_catalogue *catalogue);
+enum fc_err fc_dkan_keys_keep(const struct fc_publisher *publisher,
+                              const struct fc_key_owners *owners, struct fc_catalogue *catalogue);
 
 #endif

@@ -11,12 +11,10 @@ struct fc_harvest_keys {
     size_t count, cap;
 };
 
-FC_MUST_USE enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys,
-                                            const struct fc_hash *key_hash);
+enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys, const struct fc_hash *key_hash);
 
 /* Adds all of `from`, and sorts. */
-FC_MUST_USE enum fc_err fc_harvest_keys_merge(struct fc_harvest_keys *keys,
-                                              const struct fc_harvest_keys *from);
+enum fc_err fc_harvest_keys_merge(struct fc_harvest_keys *keys, const struct fc_harvest_keys *from);
 void fc_harvest_keys_sort(struct fc_harvest_keys *keys); /* also removes duplicates */
 
 /* The list must be sorted; NULL counts as empty. */
@@ -31,7 +29,7 @@ struct fc_harvest_names {
     size_t count, cap;
 };
 
-FC_MUST_USE enum fc_err fc_harvest_names_add(struct fc_harvest_names *names, struct fc_span key);
+enum fc_err fc_harvest_names_add(struct fc_harvest_names *names, struct fc_span key);
 void fc_harvest_names_sort(struct fc_harvest_names *names);
 void fc_harvest_names_finish(struct fc_harvest_names *names);
 

@@ -44,16 +44,16 @@ struct fc_harvest_counts {
 };
 /* Ends the batch like fc_batch_end, and adds what it has stored to `counts`. `batch` may be NULL if
  * `err` is an error. */
-FC_MUST_USE enum fc_err fc_harvest_end_batch(struct fc_batch *batch, enum fc_err err,
-                                             struct fc_harvest_counts *counts);
+enum fc_err fc_harvest_end_batch(struct fc_batch *batch, enum fc_err err,
+                                 struct fc_harvest_counts *counts);
 
 /* Without a prefix or a limit, only this catalogue's entries are deleted
  * (node/ingest/import/attribution.h). FC_E_DENIED: more entries would go than the limit allows, and
  * nothing was done; otherwise errors of the calls to the node. The graph is sorted. Entries that
  * were published in another way than by an import are never deleted, nor are those that the
  * catalogue still lists. */
-FC_MUST_USE enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
-                                       struct fc_harvest_counts *counts);
+enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
+                           struct fc_harvest_counts *counts);
 
 /* What was imported, and what failed. */
 struct fc_import_report {

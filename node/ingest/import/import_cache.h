@@ -14,14 +14,13 @@ struct fc_harvest_memory;
 
 /* Loads the cache of the last import into a participant's feed; empty if there is none. May fail
  * with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_open(const struct fc_home *home,
-                                               const struct fc_hash *participant,
-                                               struct fc_harvest_memory **cache);
+enum fc_err fc_harvest_memory_open(const struct fc_home *home, const struct fc_hash *participant,
+                                   struct fc_harvest_memory **cache);
 void fc_harvest_memory_close(struct fc_harvest_memory *cache); /* NULL is fine */
 
 /* Tells the cache about an entry that the feed has now. Call this for every entry before using the
  * cache. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_see(void *cache, const struct fc_message_entry *entry);
+enum fc_err fc_harvest_memory_see(void *cache, const struct fc_message_entry *entry);
 /* Ends that scan of the feed. The cache keeps what it knows only about entries that have not
  * changed since it was saved. */
 void fc_harvest_memory_seen(struct fc_harvest_memory *cache);
@@ -39,15 +38,14 @@ void fc_harvest_memory_note_unchanged(struct fc_harvest_memory *cache,
                                       const struct fc_dcat_source *source);
 
 /* Records that a document is being published. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_note_publishing(struct fc_harvest_memory *cache,
-                                                          const struct fc_hash *key_hash,
-                                                          const struct fc_dcat_source *source);
+enum fc_err fc_harvest_memory_note_publishing(struct fc_harvest_memory *cache,
+                                              const struct fc_hash *key_hash,
+                                              const struct fc_dcat_source *source);
 
 /* Records the feed version in which a document was published. The sending thread may call this
  * while the importing thread uses the cache. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory *cache,
-                                                       const struct fc_hash *key_hash,
-                                                       fc_version version);
+enum fc_err fc_harvest_memory_note_version(struct fc_harvest_memory *cache,
+                                           const struct fc_hash *key_hash, fc_version version);
 
 struct fc_harvest_delta {
     const struct fc_op *ops;
@@ -57,10 +55,8 @@ struct fc_harvest_delta {
 };
 
 /* Publishes a delta with fc_publisher_send, and records its version unless `cache` is NULL. */
-FC_MUST_USE enum fc_err fc_harvest_memory_send(struct fc_harvest_memory *cache,
-                                               struct fc_publisher *publisher,
-                                               const struct fc_harvest_delta *delta,
-                                               uint32_t *changed);
+enum fc_err fc_harvest_memory_send(struct fc_harvest_memory *cache, struct fc_publisher *publisher,
+                                   const struct fc_harvest_delta *delta, uint32_t *changed);
 
 /* Saves the cache if it has changed. A failure only makes the next import slower. */
 void fc_harvest_memory_save(struct fc_harvest_memory *cache);

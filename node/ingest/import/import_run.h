@@ -42,11 +42,10 @@ bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key);
 
 /* Adds the key to `harvest->now`, if the caller has asked for that list of this catalogue's
  * published keys. May fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvesting_note(const struct fc_harvesting *run,
-                                           const struct fc_hash *key_hash);
+enum fc_err fc_harvesting_note(const struct fc_harvesting *run, const struct fc_hash *key_hash);
 
 /* Publishes new and changed entries. Invalid ones go to the fault callback; errors from the node
  * are returned. */
-FC_MUST_USE enum fc_err fc_harvesting_put(struct fc_harvesting *run);
+enum fc_err fc_harvesting_put(struct fc_harvesting *run);
 
 #endif

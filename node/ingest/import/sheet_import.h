@@ -54,13 +54,12 @@ struct fc_sheet_result {
 
 /* Entries that a sheet created and these files lack are deleted only if a limit is given and no
  * offer failed. An error is the node's, unless `result->end` gives another reason. */
-FC_MUST_USE enum fc_err fc_sheet_import(const struct fc_sheet_import *import,
-                                        struct fc_sheet_result *result);
+enum fc_err fc_sheet_import(const struct fc_sheet_import *import, struct fc_sheet_result *result);
 
 /* Calls `each` with every document that the import would publish, and changes nothing. Returns the
  * first error of `each`. A problem in the files only ends the visit: the import will report it. */
-FC_MUST_USE enum fc_err fc_sheet_import_each_document(
-    const struct fc_sheet_import *import, void *ctx,
-    enum fc_err (*each)(void *ctx, const char *key, struct fc_span document));
+enum fc_err fc_sheet_import_each_document(const struct fc_sheet_import *import, void *ctx,
+                                          enum fc_err (*each)(void *ctx, const char *key,
+                                                              struct fc_span document));
 
 #endif

@@ -14,14 +14,14 @@ struct fc_waiting_parts {
 
 /* Copies a changed part and sets `*waits`, if its dataset may be held. The connection to the node
  * must be idle. Returns FC_E_NOMEM or the node's errors. */
-FC_MUST_USE enum fc_err fc_waiting_parts_add(struct fc_waiting_parts *waiting,
-                                             const struct fc_publisher *publisher,
-                                             const struct fc_compared *part, bool *waits);
+enum fc_err fc_waiting_parts_add(struct fc_waiting_parts *waiting,
+                                 const struct fc_publisher *publisher,
+                                 const struct fc_compared *part, bool *waits);
 
 /* Passes the waiting parts to `each` until it fails, and forgets them. */
-FC_MUST_USE enum fc_err fc_waiting_parts_release(
-    struct fc_waiting_parts *waiting, void *ctx,
-    enum fc_err (*each)(void *ctx, const struct fc_compared *part));
+enum fc_err fc_waiting_parts_release(struct fc_waiting_parts *waiting, void *ctx,
+                                     enum fc_err (*each)(void *ctx,
+                                                         const struct fc_compared *part));
 
 /* Forgets the waiting parts, and frees their memory. */
 void fc_waiting_parts_drop(struct fc_waiting_parts *waiting);

@@ -24,7 +24,7 @@ struct fc_list_guard {
 
 /* Returns FC_E_FORMAT with a message if the list must not be published, or an error of the node.
  * `*may_replace` says whether all existing entries with its keys are this list's. */
-FC_MUST_USE enum fc_err fc_list_guard_check(const struct fc_list_guard *guard, bool *may_replace,
-                                            struct fc_error *error);
+enum fc_err fc_list_guard_check(const struct fc_list_guard *guard, bool *may_replace,
+                                struct fc_error *error);
 
 #endif

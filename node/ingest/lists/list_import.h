@@ -7,8 +7,8 @@
 
 /* Converts the responses that were added to the list, and puts the documents in the empty graph
  * `documents` (node/ingest/crawl/newest.h). Errors are those of fc_mapped_list_read. */
-FC_MUST_USE enum fc_err fc_list_convert_saved(struct fc_price_list *list, bool audience_stated,
-                                              struct fc_rdf *documents, struct fc_error *error);
+enum fc_err fc_list_convert_saved(struct fc_price_list *list, bool audience_stated,
+                                  struct fc_rdf *documents, struct fc_error *error);
 
 /* Publishes the documents, and the list entry if the list has a URL. `plan` gives the publisher,
  * the dry run and the limit on deletions; `plan->deleted` receives the keys that are deleted.
@@ -16,9 +16,8 @@ FC_MUST_USE enum fc_err fc_list_convert_saved(struct fc_price_list *list, bool a
  * Entries of the same list that it now lacks are deleted only if a limit is given and all of the
  * list was read. Returns FC_E_FORMAT with a message if guard.h refuses the list, unless `forces`;
  * FC_E_DENIED, with nothing changed, if the limit is exceeded; or an error of the node. */
-FC_MUST_USE enum fc_err fc_list_import(const struct fc_harvest *plan,
-                                       const struct fc_price_list *list, struct fc_rdf *documents,
-                                       bool forces, struct fc_harvest_counts *counts,
-                                       struct fc_error *error);
+enum fc_err fc_list_import(const struct fc_harvest *plan, const struct fc_price_list *list,
+                           struct fc_rdf *documents, bool forces, struct fc_harvest_counts *counts,
+                           struct fc_error *error);
 
 #endif

@@ -41,41 +41,41 @@ struct fc_batch_config {
     const char *(*explain)(void *ctx, enum fc_err err); /* why `send` failed, in words */
     void (*fault)(void *ctx, const char *place, const char *text);
 };
-FC_MUST_USE enum fc_err fc_batch_create(const struct fc_batch_config *config,
-                                        struct fc_batch **batch);
+enum fc_err fc_batch_create(const struct fc_batch_config *config,
+                            struct fc_batch **batch);
 void fc_batch_destroy(struct fc_batch *batch); /* NULL is fine */
 /* Adds one document; a bad one is a fault and FC_OK. What ends the run is returned: FC_E_NOMEM, or
  * an error of `send` that is not the documents' fault. */
-FC_MUST_USE enum fc_err fc_batch_add(struct fc_batch *batch, const char *place,
-                                     struct fc_span bytes);
+enum fc_err fc_batch_add(struct fc_batch *batch, const char *place,
+                         struct fc_span bytes);
 /* The same with the key, media type and status of `as`, if not NULL. */
-FC_MUST_USE enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place,
-                                        struct fc_span bytes, const struct fc_restricted_offer *as);
+enum fc_err fc_batch_add_as(struct fc_batch *batch, const char *place,
+                            struct fc_span bytes, const struct fc_restricted_offer *as);
 /* The same of one that was read already. */
-FC_MUST_USE enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place,
-                                          struct fc_span bytes, const struct fc_document *document);
+enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place,
+                              struct fc_span bytes, const struct fc_document *document);
 /* The same with a set of enum fc_batch_effect. If `document` is NULL, it is read here. */
-FC_MUST_USE enum fc_err fc_batch_add_counted(struct fc_batch *batch, const char *place,
-                                             struct fc_span bytes,
-                                             const struct fc_document *document, unsigned effects);
+enum fc_err fc_batch_add_counted(struct fc_batch *batch, const char *place,
+                                 struct fc_span bytes,
+                                 const struct fc_document *document, unsigned effects);
 /* Adds a copy of another feed's entry, with its key, media type and status. The document is not
  * examined, and its place is its key. The caller adds each key once. */
-FC_MUST_USE enum fc_err fc_batch_add_unread(struct fc_batch *batch, const struct fc_entry *entry,
-                                            struct fc_span bytes);
+enum fc_err fc_batch_add_unread(struct fc_batch *batch, const struct fc_entry *entry,
+                                struct fc_span bytes);
 /* Only counts a document's warnings, for a dry run. The flush reports those of all documents. */
 void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_document *document);
 /* Until what is being sent has arrived, and its faults are told; errors as of fc_batch_add. What
  * was added since stays. */
-FC_MUST_USE enum fc_err fc_batch_wait(struct fc_batch *batch);
+enum fc_err fc_batch_wait(struct fc_batch *batch);
 /* Sends nothing before the flush. Call it before the first document is added. */
 void fc_batch_defer(struct fc_batch *batch);
 /* Where the document with this key was read; NULL if none was added. Valid until the next add. */
 const char *fc_batch_place(const struct fc_batch *batch, const struct fc_hash *key_hash);
 /* Sends what is left. */
-FC_MUST_USE enum fc_err fc_batch_flush(struct fc_batch *batch);
+enum fc_err fc_batch_flush(struct fc_batch *batch);
 /* Flushes, unless `err` has ended the reading. After any error, each document that was added and
  * not stored is a fault that begins with FC_FAULT_NOT_STORED. Returns the first error. */
-FC_MUST_USE enum fc_err fc_batch_end(struct fc_batch *batch, enum fc_err err);
+enum fc_err fc_batch_end(struct fc_batch *batch, enum fc_err err);
 struct fc_batch_counts fc_batch_counts(const struct fc_batch *batch);
 /* A fault that was found elsewhere counts, too. */
 void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text);

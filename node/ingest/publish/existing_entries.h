@@ -8,24 +8,23 @@
 #include "node/ingest/publish/publisher.h"
 
 /* Calls `each` for every entry. */
-FC_MUST_USE enum fc_err fc_held_entries(const struct fc_publisher *publisher,
-                                        enum fc_err (*each)(void *ctx,
-                                                            const struct fc_message_entry *entry),
-                                        void *ctx);
+enum fc_err fc_held_entries(const struct fc_publisher *publisher,
+                            enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
+                            void *ctx);
 
 /* Appends one entry's document to `out`. */
-FC_MUST_USE enum fc_err fc_held_content(const struct fc_publisher *publisher,
-                                        const struct fc_hash *key_hash, struct fc_buf *out);
+enum fc_err fc_held_content(const struct fc_publisher *publisher, const struct fc_hash *key_hash,
+                            struct fc_buf *out);
 
 /* Delivers the documents of several entries to the callback in `wanted`. */
-FC_MUST_USE enum fc_err fc_held_contents(const struct fc_publisher *publisher,
-                                         const struct fc_client_wanted *wanted);
+enum fc_err fc_held_contents(const struct fc_publisher *publisher,
+                             const struct fc_client_wanted *wanted);
 
 /* Calls `each` for the publisher's restricted offers that are not for its audience. A node that
  * cannot decrypt them lists none. */
-FC_MUST_USE enum fc_err fc_held_for_others(
-    const struct fc_publisher *publisher,
-    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+enum fc_err fc_held_for_others(const struct fc_publisher *publisher,
+                               enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
+                               void *ctx);
 
 /* Lets the publisher's filter notes read the services that sizes name. With `lists_all`, they list
  * every offer. */
@@ -35,8 +34,7 @@ void fc_held_notes_begin(struct fc_publisher *publisher, bool lists_all);
 bool fc_held_is_restricted(const struct fc_publisher *publisher, const struct fc_hash *key_hash);
 
 /* Appends an entry's document to `out`, whether the entry is public or in any group. */
-FC_MUST_USE enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
-                                                 const struct fc_hash *key_hash,
-                                                 struct fc_buf *out);
+enum fc_err fc_held_content_anywhere(const struct fc_publisher *publisher,
+                                     const struct fc_hash *key_hash, struct fc_buf *out);
 
 #endif

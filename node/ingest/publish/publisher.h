@@ -50,21 +50,21 @@ void fc_publisher_disconnect(struct fc_publisher *publisher);
 /* One delta; whole or nothing. `*changed` is how many operations it holds: entries that are the
  * same already are left out, and when none is left nothing is signed. An entry that is there keeps
  * its status whatever a put says. */
-FC_MUST_USE enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op *ops,
-                                          uint32_t op_count, const struct fc_content *contents,
-                                          uint32_t content_count, uint32_t *changed);
+enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op *ops,
+                              uint32_t op_count, const struct fc_content *contents,
+                              uint32_t content_count, uint32_t *changed);
 
 /* Sends deletions or changes of status. With the parts of datasets they may exceed a delta, and
  * then take several. Adds the number of changed entries to `*changed`. */
-FC_MUST_USE enum fc_err fc_publisher_send_all(struct fc_publisher *publisher,
-                                              const struct fc_op *ops, uint32_t count,
-                                              uint64_t *changed);
+enum fc_err fc_publisher_send_all(struct fc_publisher *publisher,
+                                  const struct fc_op *ops, uint32_t count,
+                                  uint64_t *changed);
 
 /* Sets the publisher's audience, which is borrowed, after the node has accepted its group. Nothing
  * is published. A note says how many of the group's members have no reading key. On error
  * fc_publisher_explain gives the reason. */
-FC_MUST_USE enum fc_err fc_audience_choose(struct fc_publisher *publisher,
-                                           const struct fc_audience *audience);
+enum fc_err fc_audience_choose(struct fc_publisher *publisher,
+                               const struct fc_audience *audience);
 
 /* How many changes of others the node has accepted since the last call, or since the opening. 0 if
  * it does not say. */

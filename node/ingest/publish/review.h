@@ -30,8 +30,7 @@ struct fc_reviewed_offer {
  *
  * Returns FC_E_DENIED if the offer is held. `reason` then names both costs and the remedy, and the
  * caller must count the offer as failed and must not cache it. May fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_review_offer(struct fc_publisher *publisher,
-                                        const struct fc_reviewed_offer *offer,
-                                        struct fc_error *reason);
+enum fc_err fc_review_offer(struct fc_publisher *publisher, const struct fc_reviewed_offer *offer,
+                            struct fc_error *reason);
 
 #endif

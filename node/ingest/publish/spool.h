@@ -22,11 +22,11 @@ struct fc_spooled {
     unsigned effects;      /* a set of enum fc_batch_effect */
 };
 
-FC_MUST_USE enum fc_err fc_spool_create(struct fc_spool **spool);
+enum fc_err fc_spool_create(struct fc_spool **spool);
 void fc_spool_destroy(struct fc_spool *spool); /* NULL is fine */
 
 /* Copies the document. The caller assigns its number. */
-FC_MUST_USE enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *document);
+enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *document);
 size_t fc_spool_bytes(const struct fc_spool *spool); /* total added since it was cleared */
 
 /* Switches to reading; nothing may be added until the spool is cleared. */

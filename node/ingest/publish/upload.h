@@ -13,8 +13,7 @@
 struct fc_shipment;
 
 /* `config` is borrowed. */
-FC_MUST_USE enum fc_err fc_shipment_create(const struct fc_batch_config *config,
-                                           struct fc_shipment **shipment);
+enum fc_err fc_shipment_create(const struct fc_batch_config *config, struct fc_shipment **shipment);
 void fc_shipment_destroy(struct fc_shipment *shipment); /* NULL is fine */
 
 /* Callback for the documents that failed. */
@@ -29,8 +28,8 @@ struct fc_shipment_faults {
 /* Sends all documents of a sorted spool. An error that the documents did not cause is returned,
  * and the rest are abandoned. The node may add entries of its own to a delta, so `published` can
  * exceed the number of documents. */
-FC_MUST_USE enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,
-                                         const struct fc_shipment_faults *faults,
-                                         struct fc_batch_counts *counts);
+enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,
+                             const struct fc_shipment_faults *faults,
+                             struct fc_batch_counts *counts);
 
 #endif

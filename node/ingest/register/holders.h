@@ -21,8 +21,7 @@ struct fc_register_holders { /* all zero is empty */
 };
 
 /* Loads all participants. Returns the node's errors or FC_E_NOMEM. Finish `holders` in any case. */
-FC_MUST_USE enum fc_err fc_holders_load(struct fc_register_holders *holders,
-                                        struct fc_client *client);
+enum fc_err fc_holders_load(struct fc_register_holders *holders, struct fc_client *client);
 void fc_holders_finish(struct fc_register_holders *holders);
 
 /* Finds participants by their id or at least 8 of its first digits, or by the name, URL or DID in

@@ -60,9 +60,9 @@ static inline bool fc_register_run_covers(const struct fc_register_run *run,
 
 /* line_keys.c: gives each line its holder, its key and its published row. A line with an error gets
  * them too, so that its row is not taken to be absent. */
-FC_MUST_USE enum fc_err fc_lines_assign_keys(struct fc_register_run *run);
+enum fc_err fc_lines_assign_keys(struct fc_register_run *run);
 
 /* line_changes.c: gives the lines' offers their digests, and sets each plan's `change`. */
-FC_MUST_USE enum fc_err fc_lines_compare(struct fc_register_run *run);
+enum fc_err fc_lines_compare(struct fc_register_run *run);
 
 #endif

@@ -6,8 +6,7 @@
 #include "node/ingest/register/own_rows.h"
 
 /* Sets each readable row's `member` and `offers_now`. */
-FC_MUST_USE enum fc_err fc_own_rows_look_up_offers(struct fc_own_rows *rows,
-                                                   struct fc_client *client);
+enum fc_err fc_own_rows_look_up_offers(struct fc_own_rows *rows, struct fc_client *client);
 
 /* Whether a row's offer was edited, once it has been looked up. */
 static inline bool fc_own_row_offer_was_edited(const struct fc_own_row *own, uint32_t index)
@@ -18,6 +17,6 @@ static inline bool fc_own_row_offer_was_edited(const struct fc_own_row *own, uin
 
 /* Records offers as they are now. A key is that of a row, for all its offers, or that of an offer,
  * for all rows that name it. */
-FC_MUST_USE enum fc_err fc_own_rows_accept(struct fc_row_update *update);
+enum fc_err fc_own_rows_accept(struct fc_row_update *update);
 
 #endif

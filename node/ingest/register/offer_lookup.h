@@ -22,16 +22,14 @@ void fc_offer_lookup_finish(struct fc_offer_lookup *lookup);
 
 /* Sets the digests that the offer with this key has now. They stay zero if its document is
  * withheld. Returns FC_E_MISSING if the holder has no such entry, or the errors of the node. */
-FC_MUST_USE enum fc_err fc_offer_read_digests(struct fc_client *client,
-                                              const struct fc_hash *holder,
-                                              struct fc_register_offer *offer);
+enum fc_err fc_offer_read_digests(struct fc_client *client, const struct fc_hash *holder,
+                                  struct fc_register_offer *offer);
 
 /* Looks up `offer->key` in the holder's feed, and sets the offer's digests.
  * If no entry has that key, but exactly one has it as its subject, `offer->key` is replaced by that
  * entry's key, which `lookup` owns. The digests stay zero if no public document is found. Returns
  * the errors of the node, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_offer_lookup_resolve(struct fc_offer_lookup *lookup,
-                                                const struct fc_holder *holder,
-                                                struct fc_register_offer *offer);
+enum fc_err fc_offer_lookup_resolve(struct fc_offer_lookup *lookup, const struct fc_holder *holder,
+                                    struct fc_register_offer *offer);
 
 #endif

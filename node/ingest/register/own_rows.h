@@ -26,8 +26,8 @@ bool fc_entry_is_register_row(const struct fc_message_entry *entry); /* by its m
 
 /* Loads a participant's rows. Returns the node's errors or FC_E_NOMEM. Finish `rows` in any
  * case. */
-FC_MUST_USE enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
-                                         const struct fc_hash *participant);
+enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
+                             const struct fc_hash *participant);
 void fc_own_rows_finish(struct fc_own_rows *rows);
 const struct fc_own_row *fc_own_rows_find(const struct fc_own_rows *rows, const char *key);
 
@@ -49,8 +49,7 @@ bool fc_own_row_can_attest(const struct fc_own_row *own, uint64_t now_ms);
 
 /* Adds a row to a batch, which reports problems under the row's key. Returns the errors of
  * fc_batch_add_read. */
-FC_MUST_USE enum fc_err fc_own_row_publish(struct fc_batch *batch,
-                                           const struct fc_register_row *row);
+enum fc_err fc_own_row_publish(struct fc_batch *batch, const struct fc_register_row *row);
 
 /* A change to the published rows that these keys name. */
 struct fc_row_update {
@@ -66,9 +65,9 @@ struct fc_row_update {
  * node, or FC_E_NOMEM. */
 typedef enum fc_err fc_rows_change(struct fc_row_update *update, struct fc_own_rows *rows,
                                    struct fc_batch *batch);
-FC_MUST_USE enum fc_err fc_own_rows_update(struct fc_row_update *update, fc_rows_change *change);
+enum fc_err fc_own_rows_update(struct fc_row_update *update, fc_rows_change *change);
 
 /* Publishes these rows again, as withdrawn. Errors are as above. */
-FC_MUST_USE enum fc_err fc_own_rows_withdraw(struct fc_row_update *update);
+enum fc_err fc_own_rows_withdraw(struct fc_row_update *update);
 
 #endif

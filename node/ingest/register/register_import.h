@@ -48,7 +48,7 @@ struct fc_register_result {
 
 /* Runs the import. A row with an error is left out. Errors are the node's, FC_E_NOMEM, or those of
  * an unreadable file. */
-FC_MUST_USE enum fc_err fc_register_import(const struct fc_register_import *import,
-                                           struct fc_register_result *out);
+enum fc_err fc_register_import(const struct fc_register_import *import,
+                               struct fc_register_result *out);
 
 #endif

@@ -26,12 +26,11 @@ struct fc_audit_event {
 };
 
 /* Appends a line for the event. Thread-safe. Fails with FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_audit_append(const struct fc_home *home,
-                                        const struct fc_audit_event *event);
+enum fc_err fc_audit_append(const struct fc_home *home, const struct fc_audit_event *event);
 
 /* Calls `visit` for every line, without its newline, oldest first. The line is valid only during
  * the call. Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_audit_read(const struct fc_home *home,
-                                      void (*visit)(void *ctx, struct fc_span line), void *ctx);
+enum fc_err fc_audit_read(const struct fc_home *home, void (*visit)(void *ctx, struct fc_span line),
+                          void *ctx);
 
 #endif

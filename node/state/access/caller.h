@@ -43,15 +43,13 @@ void fc_caller_of_token(const struct fc_token *token, struct fc_caller *caller);
 bool fc_caller_publishes(const struct fc_caller *caller, const struct fc_hash *participant);
 
 /* Makes the caller a publisher of `participant`. Returns FC_E_BOUND if its list is full. */
-FC_MUST_USE enum fc_err fc_caller_add_participant(struct fc_caller *caller,
-                                                  const struct fc_hash *participant);
+enum fc_err fc_caller_add_participant(struct fc_caller *caller, const struct fc_hash *participant);
 
 /* Whether the caller may see the restricted offers that the participant's reading key opens. */
 bool fc_caller_reads(const struct fc_caller *caller, const struct fc_hash *participant);
 
 /* Lets the caller read for `participant`. Returns FC_E_BOUND if its list is full. */
-FC_MUST_USE enum fc_err fc_caller_add_reader_role(struct fc_caller *caller,
-                                                  const struct fc_hash *participant);
+enum fc_err fc_caller_add_reader_role(struct fc_caller *caller, const struct fc_hash *participant);
 
 /* False for anonymous callers, applicants, and users whose claims give them nothing. */
 bool fc_caller_has_role(const struct fc_caller *caller);

@@ -20,27 +20,24 @@ struct fc_colleague {
 
 /* Lists the participant's colleagues in the order of their tokens' names. The caller frees
  * `*colleagues`, even on failure. Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_colleagues_list(const struct fc_home *home,
-                                           const struct fc_hash *participant,
-                                           struct fc_colleague **colleagues, size_t *count);
+enum fc_err fc_colleagues_list(const struct fc_home *home, const struct fc_hash *participant,
+                               struct fc_colleague **colleagues, size_t *count);
 
 /* Creates a token with the name and roles given in `colleague`, for this participant alone, and
  * sets the struct's other members. `token_text` receives the secret. Returns the errors of
  * fc_token_new and fc_grant_add. */
-FC_MUST_USE enum fc_err fc_colleague_add(const struct fc_home *home,
-                                         const struct fc_hash *participant,
-                                         struct fc_colleague *colleague, uint64_t now_ms,
-                                         char token_text[FC_TOKEN_TEXT_BYTES]);
+enum fc_err fc_colleague_add(const struct fc_home *home, const struct fc_hash *participant,
+                             struct fc_colleague *colleague, uint64_t now_ms,
+                             char token_text[FC_TOKEN_TEXT_BYTES]);
 
 /* Removes the colleague's roles for the participant, and revokes the token unless it is shared.
  * Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_colleague_remove(const struct fc_home *home,
-                                            const struct fc_hash *participant,
-                                            const struct fc_colleague *colleague);
+enum fc_err fc_colleague_remove(const struct fc_home *home, const struct fc_hash *participant,
+                                const struct fc_colleague *colleague);
 
 /* Creates a token without any role, named PREFIX-RANDOM. Returns the errors of fc_token_new. */
-FC_MUST_USE enum fc_err fc_colleague_create_token(const struct fc_home *home, const char *prefix,
-                                                  uint64_t now_ms, struct fc_token *token,
-                                                  char token_text[FC_TOKEN_TEXT_BYTES]);
+enum fc_err fc_colleague_create_token(const struct fc_home *home, const char *prefix,
+                                      uint64_t now_ms, struct fc_token *token,
+                                      char token_text[FC_TOKEN_TEXT_BYTES]);
 
 #endif

@@ -25,28 +25,26 @@ struct fc_grant {
  * name. Adding a grant again is no error. Returns FC_E_BOUND if the user already has
  * FC_CALLER_PARTICIPANTS_MAX grants of that role; also fails with FC_E_FULL, FC_E_IO or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_grant_add(const struct fc_home *home, const struct fc_caller *caller,
-                                     const struct fc_hash *participant, enum fc_grant_role role,
-                                     uint64_t now_ms);
+enum fc_err fc_grant_add(const struct fc_home *home, const struct fc_caller *caller,
+                         const struct fc_hash *participant, enum fc_grant_role role,
+                         uint64_t now_ms);
 
 /* Returns FC_E_MISSING if there is no such grant; also fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_grant_revoke(const struct fc_home *home, const struct fc_grant *grant);
+enum fc_err fc_grant_revoke(const struct fc_home *home, const struct fc_grant *grant);
 
 /* Lists all grants, sorted by user, role and participant. The caller frees `*grants`. Fails with
  * FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_grant_list(const struct fc_home *home, struct fc_grant **grants,
-                                      size_t *count);
+enum fc_err fc_grant_list(const struct fc_home *home, struct fc_grant **grants, size_t *count);
 
 /* Appends one user's grants to `*grants`, which the caller frees even on failure. Fails with
  * FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_grant_list_for_user(const struct fc_home *home,
-                                               const struct fc_hash *user, struct fc_grant **grants,
-                                               size_t *count);
+enum fc_err fc_grant_list_for_user(const struct fc_home *home, const struct fc_hash *user,
+                                   struct fc_grant **grants, size_t *count);
 bool fc_grant_has(const struct fc_home *home, const struct fc_hash *user,
                   const struct fc_hash *participant, enum fc_grant_role role);
 
 /* Adds to `caller` the participants that its grants let it publish and read for. The holder of a
  * token also gets the name stored in the grants. Fails with FC_E_BOUND, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_grant_apply(const struct fc_home *home, struct fc_caller *caller);
+enum fc_err fc_grant_apply(const struct fc_home *home, struct fc_caller *caller);
 
 #endif

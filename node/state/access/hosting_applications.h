@@ -45,14 +45,13 @@ struct fc_hosting {
  * `owns_token`, and this function the rest. Returns FC_E_KNOWN if the user's previous application
  * is still waiting, FC_E_AGAIN if too many are waiting, and FC_E_FEDERATION if the node has no
  * charter. Also fails with FC_E_ARG, FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_hosting_apply(const struct fc_home *home, const struct fc_ledger *ledger,
-                                         struct fc_hosting *hosting, uint64_t now_ms);
+enum fc_err fc_hosting_apply(const struct fc_home *home, const struct fc_ledger *ledger,
+                             struct fc_hosting *hosting, uint64_t now_ms);
 
 /* Brings the user's application up to date and copies it to `out`. Returns FC_E_MISSING if she has
  * none; also fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_hosting_find(const struct fc_home *home, const struct fc_ledger *ledger,
-                                        const struct fc_hash *user, uint64_t now_ms,
-                                        struct fc_hosting *out);
+enum fc_err fc_hosting_find(const struct fc_home *home, const struct fc_ledger *ledger,
+                            const struct fc_hash *user, uint64_t now_ms, struct fc_hosting *out);
 
 struct fc_hosting_waiting {
     struct fc_hash subjects[FC_HOSTING_WAITING_MAX];
@@ -61,8 +60,7 @@ struct fc_hosting_waiting {
 
 /* Brings all applications up to date, forgets those that ended FC_APPLICATION_DAYS ago, and lists
  * the ones that wait. Returns the first error, after trying all. */
-FC_MUST_USE enum fc_err fc_hosting_update_all(const struct fc_home *home,
-                                              const struct fc_ledger *ledger, uint64_t now_ms,
-                                              struct fc_hosting_waiting *out);
+enum fc_err fc_hosting_update_all(const struct fc_home *home, const struct fc_ledger *ledger,
+                                  uint64_t now_ms, struct fc_hosting_waiting *out);
 
 #endif

@@ -36,8 +36,7 @@ struct fc_privacy_state {
 bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *out);
 
 /* The file is durable when this returns. Fails with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_privacy_state_save(const struct fc_home *home,
-                                              const struct fc_privacy_state *state);
+enum fc_err fc_privacy_state_save(const struct fc_home *home, const struct fc_privacy_state *state);
 
 /* Converts `last_on` and `public_charter` into the input of fc_privacy_rule, the function that
  * decides whether the federation is private. */

@@ -21,7 +21,7 @@ struct fc_session_limits {
 struct fc_sessions;
 
 /* Creates an empty table with one reference. Fails with FC_E_NOMEM or FC_E_IO. */
-FC_MUST_USE enum fc_err fc_sessions_create(struct fc_sessions **sessions);
+enum fc_err fc_sessions_create(struct fc_sessions **sessions);
 
 /* Adds a reference, and returns `sessions`. */
 struct fc_sessions *fc_sessions_share(struct fc_sessions *sessions);
@@ -38,9 +38,8 @@ struct fc_hash fc_sessions_derive(const struct fc_sessions *sessions, const char
  * the user is at the limit, their least recently used session is evicted. If the table is full, the
  * least recently used session is evicted, preferably one of a user without a role. Fails with
  * FC_E_NOMEM or FC_E_IO. */
-FC_MUST_USE enum fc_err fc_sessions_start(struct fc_sessions *sessions,
-                                          const struct fc_web_session *session, uint64_t now_ms,
-                                          struct fc_hash *secret);
+enum fc_err fc_sessions_start(struct fc_sessions *sessions, const struct fc_web_session *session,
+                              uint64_t now_ms, struct fc_hash *secret);
 
 /* Copies a session to `out` and resets its idle time. Returns false if it is unknown or has
  * expired. */

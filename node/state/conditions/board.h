@@ -34,14 +34,13 @@ uint64_t fc_board_last_count(struct fc_board *board, enum fc_condition condition
 
 /* Replaces the feeds that wait for disk space with a copy of `list`, which is sorted by
  * participant. If that fails, with FC_E_NOMEM, so does reading them until it succeeds. */
-FC_MUST_USE enum fc_err fc_board_post_waiting_feeds(struct fc_board *board,
-                                                    const struct fc_waiting_feed *list,
-                                                    size_t count);
+enum fc_err fc_board_post_waiting_feeds(struct fc_board *board, const struct fc_waiting_feed *list,
+                                        size_t count);
 
 /* Like fc_waiting_feeds_read, which it calls only if the node is stopped and so `board` is NULL. On
  * a full disk, the file of a running node is out of date. */
-FC_MUST_USE enum fc_err fc_board_waiting_feeds(struct fc_board *board, const struct fc_home *home,
-                                               struct fc_waiting_feeds *out);
+enum fc_err fc_board_waiting_feeds(struct fc_board *board, const struct fc_home *home,
+                                   struct fc_waiting_feeds *out);
 
 /* How a feed's head reached this node. The board remembers that for the latest arrivals only. */
 struct fc_board_delivery {

@@ -33,7 +33,7 @@ bool fc_condition_history_has_unsent(const struct fc_condition_history *history)
 void fc_condition_history_read(const struct fc_home *home, struct fc_condition_history *history);
 
 /* Returns the errors of fc_state_file_save. */
-FC_MUST_USE enum fc_err fc_condition_history_write(const struct fc_home *home,
-                                                   const struct fc_condition_history *history);
+enum fc_err fc_condition_history_write(const struct fc_home *home,
+                                       const struct fc_condition_history *history);
 
 #endif

@@ -5,8 +5,8 @@
 #include "node/state/home/home.h"
 
 /* Records a backup. Returns the errors of fc_state_file_save. */
-FC_MUST_USE enum fc_err fc_last_backup_write(const struct fc_home *home, const char *directory,
-                                             uint64_t time_ms);
+enum fc_err fc_last_backup_write(const struct fc_home *home, const char *directory,
+                                 uint64_t time_ms);
 
 /* Returns the time of the last backup, or 0 if there has been none. */
 uint64_t fc_last_backup_ms(const struct fc_home *home);

@@ -15,11 +15,10 @@ struct fc_waiting_feeds {         /* all zero is empty */
 
 /* The list is empty if there is no file, or if `home` is NULL. The caller frees `out->list`, even
  * on failure. Fails with FC_E_JSON, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_waiting_feeds_read(const struct fc_home *home,
-                                              struct fc_waiting_feeds *out);
+enum fc_err fc_waiting_feeds_read(const struct fc_home *home, struct fc_waiting_feeds *out);
 
 /* Replaces the file, or removes it if `count` is 0. Returns the file operation's error. */
-FC_MUST_USE enum fc_err fc_waiting_feeds_write(const struct fc_home *home,
-                                               const struct fc_waiting_feed *list, size_t count);
+enum fc_err fc_waiting_feeds_write(const struct fc_home *home, const struct fc_waiting_feed *list,
+                                   size_t count);
 
 #endif

@@ -43,16 +43,16 @@ void fc_bootfile_finish(struct fc_bootfile *file);
 
 /* From the JSON above, or from a charter's record of version 1 as it is. `fault` says what is
  * wrong. FC_E_JSON, FC_E_FORMAT, FC_E_BOUND, FC_E_FEDERATION the charter is of another, NOMEM. */
-FC_MUST_USE enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out,
-                                          struct fc_error *fault);
+enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out,
+                              struct fc_error *fault);
 /* From "tcp://host:port#<node key>@<federation id>". FC_E_FORMAT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_bootfile_from_endpoint(const char *text, struct fc_bootfile *out);
+enum fc_err fc_bootfile_from_endpoint(const char *text, struct fc_bootfile *out);
 /* Writes the file's JSON. */
-FC_MUST_USE enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out);
-FC_MUST_USE enum fc_err fc_bootfile_add(struct fc_bootfile *file, const struct fc_key *key,
-                                        struct fc_span endpoint);
+enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out);
+enum fc_err fc_bootfile_add(struct fc_bootfile *file, const struct fc_key *key,
+                            struct fc_span endpoint);
 /* Adds a DNS seed, unless it is listed. FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_bootfile_add_seed(struct fc_bootfile *file, const char *text);
+enum fc_err fc_bootfile_add_seed(struct fc_bootfile *file, const char *text);
 /* Appends the nodes and seeds of `other` as far as they fit, and its charter if there is none. */
 void fc_bootfile_merge(struct fc_bootfile *file, const struct fc_bootfile *other);
 
@@ -60,12 +60,12 @@ void fc_bootfile_merge(struct fc_bootfile *file, const struct fc_bootfile *other
 bool fc_bootfile_node_parse(const char *text, struct fc_bootfile_node *out);
 /* The peers and seeds of fedcat.yaml, without a federation. FC_E_NOMEM. */
 struct fc_config;
-FC_MUST_USE enum fc_err fc_bootfile_from_config(const struct fc_config *config,
-                                                struct fc_bootfile *out);
+enum fc_err fc_bootfile_from_config(const struct fc_config *config,
+                                    struct fc_bootfile *out);
 
 /* The one that was joined with, in the node's home. FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_bootfile_load(const struct fc_home *home, struct fc_bootfile *out);
+enum fc_err fc_bootfile_load(const struct fc_home *home, struct fc_bootfile *out);
 /* Keeps it there, with the nodes of an older one of the same federation after its own. */
-FC_MUST_USE enum fc_err fc_bootfile_save(const struct fc_home *home, struct fc_bootfile *file);
+enum fc_err fc_bootfile_save(const struct fc_home *home, struct fc_bootfile *file);
 
 #endif

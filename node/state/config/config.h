@@ -103,20 +103,20 @@ struct fc_config {
 };
 
 /* All from their defaults. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_config_default(struct fc_config **config);
+enum fc_err fc_config_default(struct fc_config **config);
 /* Reads and checks the file's text. On FC_E_FORMAT `fault` says what and where ("line 3: ..."). */
-FC_MUST_USE enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config,
-                                        struct fc_error *fault);
+enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config,
+                            struct fc_error *fault);
 /* From a node's home; the defaults when there is no file. As above, and FC_E_IO. */
-FC_MUST_USE enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config,
-                                       struct fc_error *fault);
+enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config,
+                           struct fc_error *fault);
 void fc_config_free(struct fc_config *config); /* NULL is fine */
 /* Iterates over the keys that need a restart and differ from those that the node started with.
  * Begin with `*position` 0. NULL: there are no more. */
 const char *fc_config_next_restart_key(const struct fc_config *started,
                                        const struct fc_config *config, size_t *position);
 /* The text of a new file with these values, commented. */
-FC_MUST_USE enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out);
+enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out);
 /* "tcp://host:port"; where a node listens, either may be "*". */
 bool fc_config_endpoint_fits(const char *text);
 /* "https://host", with or without a port and a path; nothing in it ends a link wherever it stands.

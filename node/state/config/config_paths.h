@@ -8,7 +8,6 @@
  * compatibility, a path is left alone if its file exists only in the working directory, and a line
  * is then added to `config->path_warnings`. For all other path settings, the code that uses them
  * calls fc_home_resolve itself. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_config_resolve_paths(const struct fc_home *home,
-                                                struct fc_config *config);
+enum fc_err fc_config_resolve_paths(const struct fc_home *home, struct fc_config *config);
 
 #endif

@@ -47,9 +47,8 @@ struct fc_yaml_node;
 
 /* Reads the section into `out`, which must be zeroed first and finished afterwards, even on
  * failure. Returns FC_E_FORMAT, with the line and the remedy in `error`, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_config_sign_in_read(const struct fc_yaml_node *node,
-                                               struct fc_config_sign_in *out,
-                                               struct fc_error *error);
+enum fc_err fc_config_sign_in_read(const struct fc_yaml_node *node, struct fc_config_sign_in *out,
+                                   struct fc_error *error);
 void fc_config_sign_in_finish(struct fc_config_sign_in *config);
 
 /* Whether secrets may be sent to this URL: it is https, or http on this machine. */

@@ -29,8 +29,7 @@ bool fc_config_sparql_normalise_prefix(const char *text,
 bool fc_config_sparql_equal(const struct fc_config_sparql *a, const struct fc_config_sparql *b);
 
 /* Makes a deep copy. Finish `to` even if this fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_config_sparql_copy(const struct fc_config_sparql *from,
-                                              struct fc_config_sparql *to);
+enum fc_err fc_config_sparql_copy(const struct fc_config_sparql *from, struct fc_config_sparql *to);
 void fc_config_sparql_finish(struct fc_config_sparql *sparql);
 
 #endif

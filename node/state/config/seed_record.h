@@ -19,7 +19,7 @@ struct fc_seed_record {
 
 /* Returns FC_E_UNKNOWN if the text is not a fedcat record, and FC_E_FORMAT if it is a malformed
  * one. */
-FC_MUST_USE enum fc_err fc_seed_record_parse(const char *text, struct fc_seed_record *out);
+enum fc_err fc_seed_record_parse(const char *text, struct fc_seed_record *out);
 
 /* Appends the record's text, without a NUL. */
 void fc_seed_record_write(const struct fc_seed_record *record, struct fc_buf *out);

@@ -21,17 +21,16 @@ void fc_thesaurus_files_finish(struct fc_thesaurus_files *files);
 /* Finds the files without reading them. A folder stands for the RDF files in it, and relative paths
  * start at the home. Fails with FC_E_MISSING, FC_E_FORMAT, FC_E_IO or FC_E_NOMEM. Finish `files`
  * even on failure. */
-FC_MUST_USE enum fc_err fc_thesaurus_files_list(struct fc_thesaurus_files *files,
-                                                const struct fc_home *home,
-                                                const struct fc_config *config);
+enum fc_err fc_thesaurus_files_list(struct fc_thesaurus_files *files, const struct fc_home *home,
+                                    const struct fc_config *config);
 
 /* Reads the listed files into `files->thesaurus`. May run on any thread. Fails like
  * fc_thesaurus_files_list, or with FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files);
+enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files);
 
 /* Like fc_thesaurus_files_load, but uses HOME/thesauri.cache, and rewrites that if the files have
  * changed. A load from the cache sets no summary or warning. */
-FC_MUST_USE enum fc_err fc_thesaurus_files_load_cached(struct fc_thesaurus_files *files,
-                                                       const struct fc_home *home);
+enum fc_err fc_thesaurus_files_load_cached(struct fc_thesaurus_files *files,
+                                           const struct fc_home *home);
 
 #endif

@@ -23,8 +23,7 @@ struct fc_erasure {
 enum fc_err fc_erasure_read(const struct fc_home *home, struct fc_erasure *erasure);
 
 /* Returns the errors of fc_state_file_save. */
-FC_MUST_USE enum fc_err fc_erasure_write(const struct fc_home *home,
-                                         const struct fc_erasure *erasure);
+enum fc_err fc_erasure_write(const struct fc_home *home, const struct fc_erasure *erasure);
 
 /* The configured `erase_within`, or the default if the configuration cannot be read. */
 uint64_t fc_erasure_within_ms(const struct fc_home *home);

@@ -11,18 +11,14 @@
 
 /* Takes an entry down on this node, or lifts that, in both places. Needs the write transaction.
  * Returns file errors, and those of fc_replica_takedown_local. */
-FC_MUST_USE enum fc_err fc_local_takedowns_set(const struct fc_home *home,
-                                               struct fc_replica *replica,
-                                               const struct fc_entry_id *entry,
-                                               struct fc_span reason, bool on);
+enum fc_err fc_local_takedowns_set(const struct fc_home *home, struct fc_replica *replica,
+                                   const struct fc_entry_id *entry, struct fc_span reason, bool on);
 
 /* Writes the files that are missing for the store's takedowns. Returns file and store errors. */
-FC_MUST_USE enum fc_err fc_local_takedowns_save(const struct fc_home *home,
-                                                struct fc_replica *replica);
+enum fc_err fc_local_takedowns_save(const struct fc_home *home, struct fc_replica *replica);
 
 /* Adds the takedowns in the files to the store. Needs the write transaction. Returns file and store
  * errors. */
-FC_MUST_USE enum fc_err fc_local_takedowns_restore(const struct fc_home *home,
-                                                   struct fc_replica *replica);
+enum fc_err fc_local_takedowns_restore(const struct fc_home *home, struct fc_replica *replica);
 
 #endif

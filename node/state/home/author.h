@@ -23,10 +23,10 @@ void fc_author_places_finish(struct fc_author_places *places);
 /* The unsealed feed key in `home` whose public half is `feed_key`. FC_E_MISSING none is here,
  * FC_E_PASSPHRASE it is sealed, and errors of fc_keyfile_open and fc_counter_open. `places` may be
  * NULL, and `stored`, which is for fc_counter_open_after. */
-FC_MUST_USE enum fc_err fc_author_key_find(const struct fc_home *home,
-                                           struct fc_author_places *places,
-                                           const struct fc_key *feed_key,
-                                           const struct fc_hash *stored, struct fc_author_key *out);
+enum fc_err fc_author_key_find(const struct fc_home *home,
+                               struct fc_author_places *places,
+                               const struct fc_key *feed_key,
+                               const struct fc_hash *stored, struct fc_author_key *out);
 void fc_author_key_finish(struct fc_author_key *key);
 
 /* Whether a key here signed what the replica does not hold. True also where that cannot be told. */
@@ -38,7 +38,7 @@ struct fc_feed_behind {
     struct fc_hash participant;
     fc_version stored, last_signed;
 };
-FC_MUST_USE enum fc_err fc_author_each_behind(
+enum fc_err fc_author_each_behind(
     const struct fc_home *home, struct fc_replica *replica,
     void (*visit)(void *ctx, const struct fc_feed_behind *feed), void *ctx);
 
@@ -47,17 +47,17 @@ FC_MUST_USE enum fc_err fc_author_each_behind(
  *
  * [w] What was signed last and is not in the store comes first, in a transaction that ends here:
  * another begins, so nothing may have been written in this one before. */
-FC_MUST_USE enum fc_err fc_author_sign(struct fc_replica *replica, struct fc_author *author,
-                                       struct fc_author_key *key, fc_version *version,
-                                       uint32_t *ops);
+enum fc_err fc_author_sign(struct fc_replica *replica, struct fc_author *author,
+                           struct fc_author_key *key, fc_version *version,
+                           uint32_t *ops);
 /* [w] Only that first step, for a caller whose operations depend on the feed's entries. */
-FC_MUST_USE enum fc_err fc_author_resume(struct fc_replica *replica,
-                                         const struct fc_hash *participant,
-                                         const struct fc_author_key *key, uint64_t now_ms);
+enum fc_err fc_author_resume(struct fc_replica *replica,
+                             const struct fc_hash *participant,
+                             const struct fc_author_key *key, uint64_t now_ms);
 /* A head's body, prepared by any node, checked against the counter and signed: appends the signed
  * head record, which may leave then. */
-FC_MUST_USE enum fc_err fc_author_sign_head(struct fc_author_key *key, struct fc_span head_body,
-                                            struct fc_span ops, const struct fc_content *contents,
-                                            uint32_t count, struct fc_buf *record);
+enum fc_err fc_author_sign_head(struct fc_author_key *key, struct fc_span head_body,
+                                struct fc_span ops, const struct fc_content *contents,
+                                uint32_t count, struct fc_buf *record);
 
 #endif

@@ -10,8 +10,8 @@
 
 /* Appends one record with the signatures of both copies. Errors: FC_E_ARG if they are different
  * records; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_cosigned_merge(const struct fc_record *one,
-                                          const struct fc_record *other, struct fc_buf *out);
+enum fc_err fc_cosigned_merge(const struct fc_record *one, const struct fc_record *other,
+                              struct fc_buf *out);
 
 /* Whether the record needs no more signatures: the ledger has it, or another decision superseded
  * it. */
@@ -28,8 +28,7 @@ bool fc_cosigned_is_current(const struct fc_ledger *ledger, const struct fc_reco
  * current charter. Returns FC_E_ARG if it is not a decision of the governors, or needs no more
  * signatures. Also fails with FC_E_FORMAT, FC_E_FEDERATION, FC_E_SIGNATURE, FC_E_IO or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_cosigned_check(const struct fc_home *home,
-                                          const struct fc_ledger *ledger,
-                                          const struct fc_record *record, struct fc_buf *out);
+enum fc_err fc_cosigned_check(const struct fc_home *home, const struct fc_ledger *ledger,
+                              const struct fc_record *record, struct fc_buf *out);
 
 #endif

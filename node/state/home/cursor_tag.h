@@ -9,6 +9,6 @@
  * gone back in time, before anything more is stored: after opening it, and after a jump of the
  * clock, which is how a snapshot of the memory shows. It needs no transaction, writes nothing, and
  * invalidates no cursor. Returns FC_E_IO if the system gives no entropy. */
-FC_MUST_USE enum fc_err fc_cursor_tag_draw(struct fc_replica *replica);
+enum fc_err fc_cursor_tag_draw(struct fc_replica *replica);
 
 #endif

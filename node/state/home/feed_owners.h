@@ -9,8 +9,7 @@ bool fc_feed_owners_ledger_changed(const struct fc_ledger *ledger, struct fc_led
 
 /* Finds a participant that has this feed key and is not revoked. Several may share a key: the first
  * `skip` matches, in order of id, are passed over. Returns FC_E_MISSING if there is no match. */
-FC_MUST_USE enum fc_err fc_feed_owners_find(const struct fc_ledger *ledger,
-                                            const struct fc_key *key, size_t skip,
-                                            struct fc_participant *out);
+enum fc_err fc_feed_owners_find(const struct fc_ledger *ledger, const struct fc_key *key,
+                                size_t skip, struct fc_participant *out);
 
 #endif

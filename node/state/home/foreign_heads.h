@@ -20,8 +20,7 @@ bool fc_foreign_heads_prevent_signing(const struct fc_home *home, struct fc_repl
 
 /* Lets the owner sign on top of the heads of all keys imposed so far. Returns the errors of
  * fc_mark_set. */
-FC_MUST_USE enum fc_err fc_foreign_heads_adopt(const struct fc_home *home,
-                                               const struct fc_ledger *ledger,
-                                               const struct fc_hash *participant);
+enum fc_err fc_foreign_heads_adopt(const struct fc_home *home, const struct fc_ledger *ledger,
+                                   const struct fc_hash *participant);
 
 #endif

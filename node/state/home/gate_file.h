@@ -9,7 +9,6 @@
 bool fc_gate_file_read(const struct fc_home *home, struct fc_gate_memory *out);
 
 /* Returns the errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_gate_file_write(const struct fc_home *home,
-                                           const struct fc_gate_memory *memory);
+enum fc_err fc_gate_file_write(const struct fc_home *home, const struct fc_gate_memory *memory);
 
 #endif

@@ -36,9 +36,8 @@ struct fc_hash_files {
 
 /* Lists the files in order of name. A missing folder is empty. The caller frees `out->files`, also
  * on failure. Errors: FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_hash_folder_list(const struct fc_home *home,
-                                            const struct fc_hash_folder *folder,
-                                            struct fc_hash_files *out);
+enum fc_err fc_hash_folder_list(const struct fc_home *home, const struct fc_hash_folder *folder,
+                                struct fc_hash_files *out);
 
 /* Returns the file's path, which the caller frees, or NULL when out of memory. */
 char *fc_hash_folder_path(const struct fc_home *home, const struct fc_hash_folder *folder,
@@ -47,14 +46,12 @@ bool fc_hash_folder_has(const struct fc_home *home, const struct fc_hash_folder 
                         const struct fc_hash *name);
 
 /* Appends the file's bytes. Errors as for fc_file_read. */
-FC_MUST_USE enum fc_err fc_hash_folder_read(const struct fc_home *home,
-                                            const struct fc_hash_folder *folder,
-                                            const struct fc_hash *name, struct fc_buf *out);
+enum fc_err fc_hash_folder_read(const struct fc_home *home, const struct fc_hash_folder *folder,
+                                const struct fc_hash *name, struct fc_buf *out);
 
 /* Replaces the file atomically, creating the folder if necessary. Errors as for fc_file_write. */
-FC_MUST_USE enum fc_err fc_hash_folder_write(const struct fc_home *home,
-                                             const struct fc_hash_folder *folder,
-                                             const struct fc_hash *name, struct fc_span bytes);
+enum fc_err fc_hash_folder_write(const struct fc_home *home, const struct fc_hash_folder *folder,
+                                 const struct fc_hash *name, struct fc_span bytes);
 
 /* The file's JSON value, which the caller frees; NULL if it is missing or damaged. */
 struct fc_json_value *fc_hash_folder_read_json(const struct fc_home *home,
@@ -62,14 +59,14 @@ struct fc_json_value *fc_hash_folder_read_json(const struct fc_home *home,
                                                const struct fc_hash *name);
 
 /* Like fc_hash_folder_write, for a JSON document. Destroys `json`, even on failure. */
-FC_MUST_USE enum fc_err fc_hash_folder_write_json(const struct fc_home *home,
-                                                  const struct fc_hash_folder *folder,
-                                                  const struct fc_hash *name, struct fc_json *json);
+enum fc_err fc_hash_folder_write_json(const struct fc_home *home,
+                                      const struct fc_hash_folder *folder,
+                                      const struct fc_hash *name, struct fc_json *json);
 void fc_hash_folder_remove(const struct fc_home *home, const struct fc_hash_folder *folder,
                            const struct fc_hash *name);
 
 /* Like fc_hash_folder_write, for any path relative to the home. */
-FC_MUST_USE enum fc_err fc_hash_folder_write_path(const struct fc_home *home, const char *name,
-                                                  struct fc_span bytes);
+enum fc_err fc_hash_folder_write_path(const struct fc_home *home, const char *name,
+                                      struct fc_span bytes);
 
 #endif

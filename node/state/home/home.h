@@ -35,7 +35,7 @@ struct fc_home {
 /* `path` NULL: $FEDCAT_HOME, else /var/lib/fedcat for the user "fedcat", else
  * $XDG_DATA_HOME/fedcat, else ~/.local/share/fedcat. Nothing is made on the disk. FC_E_NOMEM;
  * FC_E_MISSING no home directory is known. */
-FC_MUST_USE enum fc_err fc_home_init(struct fc_home *home, const char *path);
+enum fc_err fc_home_init(struct fc_home *home, const char *path);
 void fc_home_finish(struct fc_home *home);
 /* Whose node a command is about when root, who chose no directory, has none of its own. */
 enum fc_home_use {
@@ -53,7 +53,7 @@ void fc_home_give_back(const struct fc_home *home);
 
 /* Makes the directory, store/ and keys/, with mode 0700. What is there already stays. FC_E_IO with
  * errno set, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_home_create(const struct fc_home *home);
+enum fc_err fc_home_create(const struct fc_home *home);
 bool fc_home_exists(const struct fc_home *home); /* it holds a node's key */
 
 /* A path inside, on the heap; NULL when out of memory. "keys/node.key" */
@@ -62,28 +62,28 @@ char *fc_home_path(const struct fc_home *home, const char *name);
 char *fc_home_resolve(const struct fc_home *home, const char *path);
 /* These act on a path inside, with the errors of store/util/os/file.h and directory.h. */
 bool fc_home_has(const struct fc_home *home, const char *name);
-FC_MUST_USE enum fc_err fc_home_read(const struct fc_home *home, const char *name, size_t bytes_max,
-                                     struct fc_buf *out);
-FC_MUST_USE enum fc_err fc_home_write(const struct fc_home *home, const char *name,
-                                      struct fc_span bytes, unsigned mode);
+enum fc_err fc_home_read(const struct fc_home *home, const char *name, size_t bytes_max,
+                         struct fc_buf *out);
+enum fc_err fc_home_write(const struct fc_home *home, const char *name,
+                          struct fc_span bytes, unsigned mode);
 /* For these two, a missing file or folder is no error. */
-FC_MUST_USE enum fc_err fc_home_remove(const struct fc_home *home, const char *name);
-FC_MUST_USE enum fc_err fc_home_list(const struct fc_home *home, const char *folder,
-                                     const char *pattern, struct fc_directory *out);
+enum fc_err fc_home_remove(const struct fc_home *home, const char *name);
+enum fc_err fc_home_list(const struct fc_home *home, const char *folder,
+                         const char *pattern, struct fc_directory *out);
 
 /* keys/<kind>-<name>.key, or keys/node.key for the kind "node". FC_E_ARG unless `name` is made of
  * letters, digits, '-', '_' and '.', starts with none of the last and is short. */
-FC_MUST_USE enum fc_err fc_home_key_path(const struct fc_home *home, const char *kind,
-                                         const char *name, char **path);
+enum fc_err fc_home_key_path(const struct fc_home *home, const char *kind,
+                             const char *name, char **path);
 /* fc_keyfile_read of that path, with the errors of both. */
 struct fc_keyfile;
-FC_MUST_USE enum fc_err fc_home_key_read(const struct fc_home *home, const char *kind,
-                                         const char *name, struct fc_keyfile *out);
+enum fc_err fc_home_key_read(const struct fc_home *home, const char *kind,
+                             const char *name, struct fc_keyfile *out);
 enum { FC_HOME_NAME_BYTES_MAX = 64 };
 bool fc_home_name_fits(const char *name);
 /* Names of the keys of a kind in keys/, sorted. */
-FC_MUST_USE enum fc_err fc_home_keys(const struct fc_home *home, const char *kind, char ***names,
-                                     size_t *count);
+enum fc_err fc_home_keys(const struct fc_home *home, const char *kind, char ***names,
+                         size_t *count);
 /* Each text, and the list. */
 void fc_home_names_free(char **names, size_t count);
 

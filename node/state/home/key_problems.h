@@ -49,9 +49,8 @@ struct fc_key_problem {
  * gone. `problem` is valid only during the call. Skips keys that no certificate names, those of
  * revoked participants, and replaced keys whose successor is here too. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *replica,
-                                             void (*visit)(void *ctx,
-                                                           const struct fc_key_problem *problem),
-                                             void *ctx);
+enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *replica,
+                                 void (*visit)(void *ctx, const struct fc_key_problem *problem),
+                                 void *ctx);
 
 #endif

@@ -15,14 +15,14 @@ struct fc_key_trace {
 
 /* Lists one trace for each name, in order of name, whether or not the key is still there. The
  * caller frees `*traces`, even if this fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace **traces,
-                                           size_t *count);
+enum fc_err fc_key_traces_list(const struct fc_home *home, struct fc_key_trace **traces,
+                               size_t *count);
 
 /* Adds the keys that have signed to feed-keys.json. Returns the errors of fc_state_file_save. */
-FC_MUST_USE enum fc_err fc_key_traces_update(const struct fc_home *home);
+enum fc_err fc_key_traces_update(const struct fc_home *home);
 
 /* The same, and adds the key called `name`, which a recovery has certified but which may not have
  * signed yet. Also returns the errors of fc_home_key_read. */
-FC_MUST_USE enum fc_err fc_key_traces_add(const struct fc_home *home, const char *name);
+enum fc_err fc_key_traces_add(const struct fc_home *home, const char *name);
 
 #endif

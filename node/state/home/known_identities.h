@@ -23,9 +23,8 @@ struct fc_known_identities { /* all zero is empty */
 void fc_known_identities_finish(struct fc_known_identities *known);
 
 /* A missing or damaged file gives an empty list. Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_known_identities_read(const struct fc_home *home,
-                                                 struct fc_known_identities *out);
-FC_MUST_USE enum fc_err fc_known_identities_write(const struct fc_home *home,
-                                                  const struct fc_known_identities *known);
+enum fc_err fc_known_identities_read(const struct fc_home *home, struct fc_known_identities *out);
+enum fc_err fc_known_identities_write(const struct fc_home *home,
+                                      const struct fc_known_identities *known);
 
 #endif

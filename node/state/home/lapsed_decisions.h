@@ -10,10 +10,10 @@
 
 /* Reads the dismissed hashes, 32 bytes each and sorted, so that fc_carry_contains can search them.
  * A missing file is an empty list. Fails with FC_E_IO, FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_lapsed_read_dismissed(const struct fc_home *home, struct fc_buf *hashes);
+enum fc_err fc_lapsed_read_dismissed(const struct fc_home *home, struct fc_buf *hashes);
 
 /* Adds hashes, 32 bytes each, to the file. Returns the errors of fc_file_read and fc_file_write. */
-FC_MUST_USE enum fc_err fc_lapsed_dismiss(const struct fc_home *home, struct fc_span hashes);
+enum fc_err fc_lapsed_dismiss(const struct fc_home *home, struct fc_span hashes);
 
 /* The number of lapsed decisions that were not dismissed; all of them if the file is unreadable. */
 uint64_t fc_lapsed_count(const struct fc_home *home, const struct fc_ledger *ledger);

@@ -13,19 +13,17 @@ struct fc_local_members {        /* all zero is empty */
 
 /* Adds the participants with a certificate, also an earlier one, that has one of the keys. Fails
  * with FC_E_NOMEM. The caller frees `members->list`, even then. */
-FC_MUST_USE enum fc_err fc_local_members_add(struct fc_local_members *members,
-                                             const struct fc_ledger *ledger,
-                                             const struct fc_key_set *keys);
+enum fc_err fc_local_members_add(struct fc_local_members *members, const struct fc_ledger *ledger,
+                                 const struct fc_key_set *keys);
 
 /* The same for the participants that the home has a reading key for. May also fail with FC_E_IO. */
-FC_MUST_USE enum fc_err fc_local_members_add_readers(struct fc_local_members *members,
-                                                     const struct fc_ledger *ledger,
-                                                     const struct fc_home *home);
+enum fc_err fc_local_members_add_readers(struct fc_local_members *members,
+                                         const struct fc_ledger *ledger,
+                                         const struct fc_home *home);
 
 /* Lists the participants whose current feed key is in the home, revoked ones too. A folder that
  * cannot be read has none. */
-FC_MUST_USE enum fc_err fc_local_members_hosted(const struct fc_home *home,
-                                                const struct fc_ledger *ledger,
-                                                struct fc_local_members *out);
+enum fc_err fc_local_members_hosted(const struct fc_home *home, const struct fc_ledger *ledger,
+                                    struct fc_local_members *out);
 
 #endif

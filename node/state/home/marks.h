@@ -33,14 +33,11 @@ const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MA
 
 /* Setting and clearing are durable when they return, and may be repeated. Both return the file
  * operation's error. */
-FC_MUST_USE enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mark,
-                                    const uint8_t id[32]);
-FC_MUST_USE enum fc_err fc_mark_clear(const struct fc_home *home, enum fc_mark mark,
-                                      const uint8_t id[32]);
+enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32]);
+enum fc_err fc_mark_clear(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32]);
 
 /* Returns FC_OK if the mark is set, FC_E_MISSING if it is not, and another error if the check
  * fails. */
-FC_MUST_USE enum fc_err fc_mark_find(const struct fc_home *home, enum fc_mark mark,
-                                     const uint8_t id[32]);
+enum fc_err fc_mark_find(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32]);
 
 #endif

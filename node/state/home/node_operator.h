@@ -16,8 +16,8 @@ struct fc_hash fc_own_operator(const struct fc_home *home, const struct fc_ledge
 
 /* Writes the operator's id to HOME/operator, unless it is there already. Returns the errors of
  * fc_home_write. */
-FC_MUST_USE enum fc_err fc_node_operator_remember(const struct fc_home *home,
-                                                  const struct fc_hash *participant);
+enum fc_err fc_node_operator_remember(const struct fc_home *home,
+                                      const struct fc_hash *participant);
 
 /* Looks up the participant that runs this home's node, chosen as described above. The ledger does
  * not list a node that was retired, or that exceeds its operator's quota of nodes. For such a node,

@@ -12,9 +12,9 @@ struct fc_record_file {
 enum { FC_RECORD_FILE_BYTES_MAX = 64 * 1024 * 1024 };
 
 /* "-" is standard input. FC_E_MISSING, FC_E_FORMAT, FC_E_BOUND, FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_record_file_read(const char *path, struct fc_record_file *file);
+enum fc_err fc_record_file_read(const char *path, struct fc_record_file *file);
 /* Finds the records in `bytes`, which are there already. */
-FC_MUST_USE enum fc_err fc_record_file_split(struct fc_record_file *file);
+enum fc_err fc_record_file_split(struct fc_record_file *file);
 void fc_record_file_finish(struct fc_record_file *file);
 /* The last record of a type; NULL when there is none. */
 const struct fc_record *fc_record_file_last(const struct fc_record_file *file,

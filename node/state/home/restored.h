@@ -17,15 +17,15 @@
 
 /* Marks the node as restored. This and the next two functions are durable when they return, and
  * fail with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_restored_mark(const struct fc_home *home);
+enum fc_err fc_restored_mark(const struct fc_home *home);
 
 /* Removes HOME/restored and HOME/caught-up, once the node has caught up with a peer. */
-FC_MUST_USE enum fc_err fc_restored_clear(const struct fc_home *home);
+enum fc_err fc_restored_clear(const struct fc_home *home);
 
 /* Records the operator's statement that no peer has newer data, by replacing HOME/restored with
  * HOME/caught-up. While that file exists, the node counts as ready even though it reaches no
  * peer. */
-FC_MUST_USE enum fc_err fc_restored_accept(const struct fc_home *home);
+enum fc_err fc_restored_accept(const struct fc_home *home);
 
 /* Whether HOME/caught-up exists. */
 bool fc_restored_accepted(const struct fc_home *home);

@@ -20,12 +20,12 @@ struct fc_sign_command {
 /* Runs the command, and verifies that its output is `key`'s signature of `hash`. Returns
  * FC_E_SIGNATURE if it is not, or an error of fc_program_run_interactive. The text in `error` is
  * worded to follow "The command". */
-FC_MUST_USE enum fc_err fc_sign_command_run(const struct fc_sign_command *command,
-                                            const struct fc_key *key, const struct fc_hash *hash,
-                                            struct fc_sig *out, struct fc_error *error);
+enum fc_err fc_sign_command_run(const struct fc_sign_command *command, const struct fc_key *key,
+                                const struct fc_hash *hash, struct fc_sig *out,
+                                struct fc_error *error);
 
 /* Checks that the command works, by having it sign a hash that no record or message can have. */
-FC_MUST_USE enum fc_err fc_sign_command_test(const struct fc_sign_command *command,
-                                             const struct fc_key *key, struct fc_error *error);
+enum fc_err fc_sign_command_test(const struct fc_sign_command *command, const struct fc_key *key,
+                                 struct fc_error *error);
 
 #endif

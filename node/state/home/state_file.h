@@ -7,11 +7,10 @@
 
 /* Reads and parses the file. The caller frees `*value`, which is NULL on failure. Fails with
  * FC_E_MISSING, FC_E_BOUND, FC_E_JSON, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_state_file_load(char *path, size_t bytes_max,
-                                           struct fc_json_value **value);
+enum fc_err fc_state_file_load(char *path, size_t bytes_max, struct fc_json_value **value);
 
 /* Replaces the file atomically, and destroys `json`. Returns the errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_state_file_save(char *path, struct fc_json *json, unsigned mode);
+enum fc_err fc_state_file_save(char *path, struct fc_json *json, unsigned mode);
 
 /* Returns a member's value if it is a non-negative integer, and otherwise 0. */
 uint64_t fc_state_file_number(const struct fc_json_value *value, const char *key);

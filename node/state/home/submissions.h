@@ -18,9 +18,9 @@ struct fc_submissions {
 
 /* Returns false if this home does not submit to hubs. */
 bool fc_submissions_read(const struct fc_home *home, struct fc_submissions *out);
-FC_MUST_USE enum fc_err fc_submissions_write(const struct fc_home *home,
-                                             const struct fc_submissions *submissions);
-FC_MUST_USE enum fc_err fc_submissions_forget(const struct fc_home *home);
+enum fc_err fc_submissions_write(const struct fc_home *home,
+                                 const struct fc_submissions *submissions);
+enum fc_err fc_submissions_forget(const struct fc_home *home);
 
 /* Returns why this home must not sign the participant's next version, or NULL if it may. `group` is
  * the audience of its offers, or NULL. */

@@ -26,24 +26,24 @@ struct fc_token {
 
 /* Draws a token, keeps its hash, and writes the text to hand out: "fedcat_" and 64 digits.
  * FC_E_KNOWN: the name is taken; FC_E_ARG: it is no name; FC_E_BOUND: there are too many. */
-FC_MUST_USE enum fc_err fc_token_new(const struct fc_home *home, struct fc_token *token,
-                                     char text[FC_TOKEN_TEXT_BYTES]);
+enum fc_err fc_token_new(const struct fc_home *home, struct fc_token *token,
+                         char text[FC_TOKEN_TEXT_BYTES]);
 /* FC_E_MISSING, FC_E_ARG, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_token_revoke(const struct fc_home *home, const char *name);
+enum fc_err fc_token_revoke(const struct fc_home *home, const char *name);
 /* All there are, sorted by name; free them. Faults of files: FC_E_PERMISSION (others may read it),
  * FC_E_FORMAT, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_token_list(const struct fc_home *home, struct fc_token **tokens,
-                                      size_t *count);
+enum fc_err fc_token_list(const struct fc_home *home, struct fc_token **tokens,
+                          size_t *count);
 /* The token that was handed out as `text`. It is found through an index in memory, and its file is
  * read on every call: one that is open to others, damaged or gone counts for nothing. FC_E_DENIED
  * when it is none; FC_E_PERMISSION, with the token's name, when others may read its file. */
-FC_MUST_USE enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text,
-                                       struct fc_token *token);
+enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text,
+                           struct fc_token *token);
 /* The token with this name. Errors as for the files of fc_token_list; FC_E_MISSING, FC_E_ARG. */
-FC_MUST_USE enum fc_err fc_token_read(const struct fc_home *home, const char *name,
-                                      struct fc_token *token);
+enum fc_err fc_token_read(const struct fc_home *home, const char *name,
+                          struct fc_token *token);
 /* Reads a token again that was checked before. FC_E_DENIED: it was revoked or replaced. */
-FC_MUST_USE enum fc_err fc_token_recheck(const struct fc_home *home, const char *name,
-                                         const struct fc_hash *hash, struct fc_token *token);
+enum fc_err fc_token_recheck(const struct fc_home *home, const char *name,
+                             const struct fc_hash *hash, struct fc_token *token);
 
 #endif

@@ -25,7 +25,7 @@ bool fc_drafts_is_next_charter(const struct fc_ledger *ledger, const struct fc_r
  * dropped the draft here. Returns FC_E_STALE if the draft does not follow the current charter, and
  * FC_E_AGAIN if FC_CHARTER_DRAFTS_MAX copies are stored already. Also fails with FC_E_FORMAT,
  * FC_E_FEDERATION, FC_E_SIGNATURE, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_drafts_keep(const struct fc_home *home, const struct fc_ledger *ledger,
-                                       struct fc_span bytes, bool forwarded, struct fc_hash *hash);
+enum fc_err fc_drafts_keep(const struct fc_home *home, const struct fc_ledger *ledger,
+                           struct fc_span bytes, bool forwarded, struct fc_hash *hash);
 
 #endif

@@ -41,13 +41,13 @@ void fc_contact_json(struct fc_json *json, const struct fc_contact *contact);
 bool fc_contact_decode(const char *header, struct fc_contact *out);
 
 /* Appends the value for FC_CONTACT_HEADER, and a NUL. */
-FC_MUST_USE enum fc_err fc_contact_encode(const struct fc_contact *contact, struct fc_buf *out);
+enum fc_err fc_contact_encode(const struct fc_contact *contact, struct fc_buf *out);
 
 /* Stores the contact for `record`. Does nothing if the record is not an admission in
  * HOME/applications, or already has a contact. The caller must have held fc_intake_lock since
  * before it stored the record. Returns the errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_contact_keep(const struct fc_home *home, const struct fc_record *record,
-                                        const struct fc_contact *contact);
+enum fc_err fc_contact_keep(const struct fc_home *home, const struct fc_record *record,
+                            const struct fc_contact *contact);
 
 /* Reads the contact of an application, or of a certificate that answers it. Returns false if there
  * is none. */

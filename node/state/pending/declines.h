@@ -33,15 +33,13 @@ struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admissio
 struct fc_hash fc_decline_hash(const struct fc_decline *decline);
 
 /* Stores a decline that was signed here. Returns the errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_decline_save(const struct fc_home *home,
-                                        const struct fc_decline *decline);
+enum fc_err fc_decline_save(const struct fc_home *home, const struct fc_decline *decline);
 
 /* Verifies and stores a decline from another node, as written by fc_declines_json. Returns
  * FC_E_FORMAT if it is malformed, FC_E_SIGNATURE if no governor of `charter` signed it, and
  * FC_E_KNOWN if it is already stored, superseded or expired. */
-FC_MUST_USE enum fc_err fc_decline_import(const struct fc_home *home,
-                                          const struct fc_charter *charter,
-                                          const struct fc_json_value *value, uint64_t now_ms);
+enum fc_err fc_decline_import(const struct fc_home *home, const struct fc_charter *charter,
+                              const struct fc_json_value *value, uint64_t now_ms);
 
 /* Reads the declines of `subject` by the charter's governors. `signed_copy` is the partly signed
  * record, or NULL. A governor's signature on it overrides her decline, which is then left out. */

@@ -13,15 +13,13 @@
 /* Drops the applications, charter drafts and records in to-sign.fcr whose ids have these prefixes.
  * If a prefix matches nothing (FC_E_MISSING), or is ambiguous or not hexadecimal (FC_E_ARG),
  * nothing is dropped and `*bad_index` is set to its index. */
-FC_MUST_USE enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes,
-                                          size_t count, size_t *bad_index);
+enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes, size_t count,
+                              size_t *bad_index);
 
 /* Drops what was received over HTTP before `before_ms`, and sets `*dropped` to the count. */
-FC_MUST_USE enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms,
-                                           unsigned *dropped);
+enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms, unsigned *dropped);
 
 /* Drops the admissions that too many governors have declined. Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dropping_rejected(const struct fc_home *home,
-                                             const struct fc_ledger *ledger);
+enum fc_err fc_dropping_rejected(const struct fc_home *home, const struct fc_ledger *ledger);
 
 #endif

@@ -36,36 +36,32 @@ bool fc_intake_is_vouched(const struct fc_ledger *ledger, const struct fc_pendin
 /* Checks an application, and returns FC_OK if it should be stored. Returns FC_E_KNOWN if it is a
  * duplicate or is to be ignored. If a duplicate comes with an earlier receipt, that replaces the
  * stored receipt. Also returns the errors of fc_applications_check. */
-FC_MUST_USE enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *ledger,
-                                        const struct fc_pending_intake *intake,
-                                        const struct fc_record *application);
+enum fc_err fc_intake_check(const struct fc_home *home, const struct fc_ledger *ledger,
+                            const struct fc_pending_intake *intake,
+                            const struct fc_record *application);
 
 /* Stores a checked application with its receipt. Errors as for fc_applications_keep. */
-FC_MUST_USE enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *ledger,
-                                       const struct fc_pending_intake *intake,
-                                       const struct fc_record *application);
+enum fc_err fc_intake_keep(const struct fc_home *home, const struct fc_ledger *ledger,
+                           const struct fc_pending_intake *intake,
+                           const struct fc_record *application);
 
 /* Checks, merges and stores a partly signed record. Errors as for fc_cosigned_check and
  * fc_applications_keep. */
-FC_MUST_USE enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger *ledger,
-                                         const struct fc_pending_intake *intake,
-                                         const struct fc_record *record);
+enum fc_err fc_intake_signed(const struct fc_home *home, const struct fc_ledger *ledger,
+                             const struct fc_pending_intake *intake,
+                             const struct fc_record *record);
 
 /* Checks a pair (pairs.h), whose certificate governors may have begun to sign. Returns FC_E_KNOWN
  * if it is unsigned and a duplicate, or is to be ignored. Returns FC_E_QUORUM if it is signed, but
  * by no governor, and the errors of fc_pair_check.
  */
-FC_MUST_USE enum fc_err fc_intake_check_pair(const struct fc_home *home,
-                                             const struct fc_ledger *ledger,
-                                             const struct fc_pending_intake *intake,
-                                             const struct fc_record *certificate,
-                                             struct fc_span continuation);
+enum fc_err fc_intake_check_pair(const struct fc_home *home, const struct fc_ledger *ledger,
+                                 const struct fc_pending_intake *intake,
+                                 const struct fc_record *certificate, struct fc_span continuation);
 
 /* Stores a checked pair. Errors as for fc_intake_signed. */
-FC_MUST_USE enum fc_err fc_intake_keep_pair(const struct fc_home *home,
-                                            const struct fc_ledger *ledger,
-                                            const struct fc_pending_intake *intake,
-                                            const struct fc_record *certificate,
-                                            struct fc_span continuation);
+enum fc_err fc_intake_keep_pair(const struct fc_home *home, const struct fc_ledger *ledger,
+                                const struct fc_pending_intake *intake,
+                                const struct fc_record *certificate, struct fc_span continuation);
 
 #endif

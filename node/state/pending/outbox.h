@@ -20,7 +20,7 @@ bool fc_outbox_forwards(const struct fc_home *home);
 
 /* Remembers the sponsor, the node at which this node's operator applied. Until a peer accepts this
  * node, the sponsor is the only place to which it can send its operator's certificate. */
-FC_MUST_USE enum fc_err fc_outbox_set_sponsor(const struct fc_home *home, const char *url);
+enum fc_err fc_outbox_set_sponsor(const struct fc_home *home, const char *url);
 
 /* Reads the URL that fc_outbox_set_sponsor stored. Returns false if there is none. */
 bool fc_outbox_sponsor(const struct fc_home *home, char url[FC_OUTBOX_URL_BYTES]);

@@ -37,24 +37,23 @@ struct fc_certificate fc_pair_recovery(const struct fc_certificate *certificate,
 /* Checks a pair against the charter in force. Returns FC_E_FEDERATION; FC_E_STALE if it names
  * another charter or its start is too far from now; FC_E_QUOTA if it has other terms;
  * FC_E_SIGNATURE; FC_E_FORMAT; or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_pair_check(const struct fc_ledger *ledger,
-                                      const struct fc_record *certificate,
-                                      struct fc_span continuation, uint64_t now_ms);
+enum fc_err fc_pair_check(const struct fc_ledger *ledger, const struct fc_record *certificate,
+                          struct fc_span continuation, uint64_t now_ms);
 
 /* Explains an error of fc_pair_check in a clause. The text is static. */
 const char *fc_pair_problem(enum fc_err err);
 
 /* Stores the continuation of the certificate with this hash, unless one is stored already: a second
  * recovery would conflict with the first. Returns the errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_pair_keep(const struct fc_home *home, const struct fc_hash *certificate,
-                                     struct fc_span continuation);
+enum fc_err fc_pair_keep(const struct fc_home *home, const struct fc_hash *certificate,
+                         struct fc_span continuation);
 
 /* Appends the record's stored continuation. Returns false if it has none. */
 bool fc_pair_read(const struct fc_home *home, const struct fc_record *record, struct fc_buf *out);
 
 /* Appends the stored records that the ledger lacks although it has their certificate, which may
  * have arrived alone. Deletes the continuations that the ledger has in full. */
-FC_MUST_USE enum fc_err fc_pairs_collect_due(const struct fc_home *home,
-                                             const struct fc_ledger *ledger, struct fc_buf *out);
+enum fc_err fc_pairs_collect_due(const struct fc_home *home, const struct fc_ledger *ledger,
+                                 struct fc_buf *out);
 
 #endif

@@ -26,8 +26,7 @@ struct fc_pending_records {
 
 /* Reads the records, without changing any file. The caller finishes `out`, even on failure. Fails
  * with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_pending_records_read(const struct fc_home *home,
-                                                struct fc_pending_records *out);
+enum fc_err fc_pending_records_read(const struct fc_home *home, struct fc_pending_records *out);
 void fc_pending_records_finish(struct fc_pending_records *records);
 
 struct fc_decision_progress {
@@ -44,10 +43,8 @@ void fc_progress_collect(const struct fc_home *home, const struct fc_charter *ch
 
 /* Writes {"certificates": [hex...], "declines": [...]} for these subjects. Fails with FC_E_IO or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_progress_answer(const struct fc_home *home,
-                                           const struct fc_charter *charter,
-                                           const struct fc_hash *subjects, size_t count,
-                                           struct fc_json *json);
+enum fc_err fc_progress_answer(const struct fc_home *home, const struct fc_charter *charter,
+                               const struct fc_hash *subjects, size_t count, struct fc_json *json);
 
 /* Stores what is new and valid in another node's answer, and ignores the rest. */
 void fc_progress_import(const struct fc_home *home, const struct fc_ledger *ledger,

@@ -21,9 +21,8 @@ struct fc_application_receipt {
 /* Returns false if the application has no readable receipt. */
 bool fc_receipt_read(const struct fc_home *home, const struct fc_hash *application,
                      struct fc_application_receipt *out);
-FC_MUST_USE enum fc_err fc_receipt_write(const struct fc_home *home,
-                                         const struct fc_hash *application,
-                                         const struct fc_application_receipt *receipt);
+enum fc_err fc_receipt_write(const struct fc_home *home, const struct fc_hash *application,
+                             const struct fc_application_receipt *receipt);
 
 /* The hash that a forwarding node's operator signs to vouch for a receipt. */
 struct fc_hash fc_receipt_hash(const struct fc_hash *application,

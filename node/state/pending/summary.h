@@ -28,8 +28,8 @@ struct fc_pending_summary {
 /* Reads a missing or damaged file as an empty summary. Returns an error unless it is intact or
  * missing. */
 enum fc_err fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out);
-FC_MUST_USE enum fc_err fc_pending_summary_write(const struct fc_home *home,
-                                                 const struct fc_pending_summary *summary);
+enum fc_err fc_pending_summary_write(const struct fc_home *home,
+                                     const struct fc_pending_summary *summary);
 
 /* Counts the destinations that have an error. */
 uint32_t fc_pending_summary_failing(const struct fc_pending_summary *summary);

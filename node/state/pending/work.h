@@ -40,8 +40,8 @@ struct fc_work {
 /* Collects the work, merging the signatures of governed records, and deletes the queue files of
  * what is done or has expired. If `now_ms` is 0, nothing has expired. The caller finishes `out`,
  * even on failure. Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *ledger,
-                                        uint64_t now_ms, struct fc_work *out);
+enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *ledger,
+                            uint64_t now_ms, struct fc_work *out);
 void fc_pending_work_finish(struct fc_work *work);
 
 /* The id under which governors know a pending record. It is the same on every node, before and

@@ -23,11 +23,10 @@ struct fc_opened_totals {
 };
 
 /* Reads the view's totals. Returns FC_E_MISSING if nothing was ever committed to the view. */
-FC_MUST_USE enum fc_err fc_opened_totals_get(struct fc_replica *view, struct fc_opened_totals *out);
+enum fc_err fc_opened_totals_get(struct fc_replica *view, struct fc_opened_totals *out);
 
 /* Stores the totals. Needs the view's write transaction. */
-FC_MUST_USE enum fc_err fc_opened_totals_put(struct fc_replica *view,
-                                             const struct fc_opened_totals *totals);
+enum fc_err fc_opened_totals_put(struct fc_replica *view, const struct fc_opened_totals *totals);
 
 /* The caller sets the members up to `totals`, and zeroes the others. The pointers are borrowed. */
 struct fc_decryptor {
@@ -52,7 +51,7 @@ void fc_decryptor_select(struct fc_decryptor *decryptor, const struct fc_hash *p
  * A decrypted offer stays in the view while its entry is unchanged, even if its group can no longer
  * be opened. An unchanged locked offer is tried again only if `retry` is set. Returns the stores'
  * errors or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_decryptor_update(struct fc_decryptor *decryptor,
-                                            const struct fc_hash *outer_key_hash, bool retry);
+enum fc_err fc_decryptor_update(struct fc_decryptor *decryptor,
+                                const struct fc_hash *outer_key_hash, bool retry);
 
 #endif

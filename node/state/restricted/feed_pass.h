@@ -25,8 +25,7 @@ struct fc_view_slice {
 /* Updates the view's copy of a feed until it has reached the stamp `current` (FC_OK) or the
  * deadline has passed (FC_E_AGAIN). Needs the view's write transaction. Also returns the stores'
  * errors and FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_feed_pass_run(struct fc_view_slice *slice,
-                                         const struct fc_hash *participant,
-                                         const struct fc_feed_stamp *current);
+enum fc_err fc_feed_pass_run(struct fc_view_slice *slice, const struct fc_hash *participant,
+                             const struct fc_feed_stamp *current);
 
 #endif

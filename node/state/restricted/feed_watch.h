@@ -42,11 +42,10 @@ bool fc_feed_watch_is_current(const struct fc_feed_watch *watch);
 
 /* Makes all stamps current, then searches new entries until the deadline. The source must have no
  * open transaction. Returns the store's errors or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_feed_watch_update(struct fc_feed_watch *watch, uint64_t deadline_us);
+enum fc_err fc_feed_watch_update(struct fc_feed_watch *watch, uint64_t deadline_us);
 
 /* Watches a feed that had encrypted entries once, even if it has none now or is gone. */
-FC_MUST_USE enum fc_err fc_feed_watch_add(struct fc_feed_watch *watch,
-                                          const struct fc_hash *participant);
+enum fc_err fc_feed_watch_add(struct fc_feed_watch *watch, const struct fc_hash *participant);
 
 /* The index of the first feed whose id is not below `participant`. */
 size_t fc_feed_watch_find(const struct fc_feed_watch *watch, const struct fc_hash *participant);

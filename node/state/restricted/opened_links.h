@@ -12,17 +12,16 @@
 
 /* Finds the encrypted entry behind a decrypted offer. Returns FC_E_MISSING unless `source` still
  * has that entry, unchanged, with its content and not hidden. Also returns the stores' errors. */
-FC_MUST_USE enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_replica *source,
-                                             const struct fc_hash *participant,
-                                             const struct fc_hash *real_key_hash,
-                                             struct fc_hash *outer_key_hash);
+enum fc_err fc_opened_find_outer(struct fc_replica *view, struct fc_replica *source,
+                                 const struct fc_hash *participant,
+                                 const struct fc_hash *real_key_hash,
+                                 struct fc_hash *outer_key_hash);
 
 /* Finds the real key under which the view shows an encrypted entry. Returns FC_E_MISSING if the
  * view does not show that entry. */
-FC_MUST_USE enum fc_err fc_opened_find_shown_key(struct fc_replica *view,
-                                                 const struct fc_hash *participant,
-                                                 const struct fc_hash *outer_key_hash,
-                                                 struct fc_hash *real_key_hash);
+enum fc_err fc_opened_find_shown_key(struct fc_replica *view, const struct fc_hash *participant,
+                                     const struct fc_hash *outer_key_hash,
+                                     struct fc_hash *real_key_hash);
 
 /* The kinds of notes. The kind is the first byte of a note's key. Each comment gives the rest of
  * the key and, after "->", the value; H() is a key's hash. */
@@ -56,12 +55,12 @@ struct fc_opened_link {
 
 /* Reads a link. `out->group_keys` points into `buf`. A link that does not exist is returned with
  * state FC_OPENED_NONE. */
-FC_MUST_USE enum fc_err fc_opened_link_get(struct fc_replica *view, const struct fc_note_key *key,
-                                           struct fc_buf *buf, struct fc_opened_link *out);
+enum fc_err fc_opened_link_get(struct fc_replica *view, const struct fc_note_key *key,
+                               struct fc_buf *buf, struct fc_opened_link *out);
 
 /* Stores a link, or deletes it if its state is FC_OPENED_NONE. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_opened_link_put(struct fc_replica *view, const struct fc_note_key *key,
-                                           const struct fc_opened_link *link);
+enum fc_err fc_opened_link_put(struct fc_replica *view, const struct fc_note_key *key,
+                               const struct fc_opened_link *link);
 
 /* Returns the key of an entry's claim note. A provider may put one real key into several encrypted
  * entries. Each claims it, and the view shows the first claim: the one with the highest version,
@@ -71,9 +70,8 @@ struct fc_note_key fc_opened_claim_key(const struct fc_hash *participant,
                                        const struct fc_hash *outer_key_hash);
 
 /* Finds the entry with the first claim to a real key. Returns FC_E_MISSING if nothing claims it. */
-FC_MUST_USE enum fc_err fc_opened_first_claim(struct fc_replica *view,
-                                              const struct fc_hash *participant,
-                                              const struct fc_hash *real_key_hash,
-                                              struct fc_hash *outer_key_hash);
+enum fc_err fc_opened_first_claim(struct fc_replica *view, const struct fc_hash *participant,
+                                  const struct fc_hash *real_key_hash,
+                                  struct fc_hash *outer_key_hash);
 
 #endif

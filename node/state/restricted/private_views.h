@@ -21,9 +21,8 @@ struct fc_private_view;
 
 /* Borrows `home` and `source`, the public replica, until it is destroyed. Reads nothing yet. Fails
  * only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_private_views_create(const struct fc_home *home,
-                                                struct fc_replica *source,
-                                                struct fc_private_views **views);
+enum fc_err fc_private_views_create(const struct fc_home *home, struct fc_replica *source,
+                                    struct fc_private_views **views);
 void fc_private_views_destroy(struct fc_private_views *views); /* NULL is fine */
 void fc_private_views_log_to(struct fc_private_views *views, const struct fc_log *log);
 
@@ -34,20 +33,20 @@ uint64_t fc_private_views_due_us(struct fc_private_views *views);
 void fc_private_views_run(struct fc_private_views *views);
 
 /* Reads the keys again, and brings all views up to date. Returns the first failure. */
-FC_MUST_USE enum fc_err fc_private_views_catch_up(struct fc_private_views *views);
+enum fc_err fc_private_views_catch_up(struct fc_private_views *views);
 
 /* Brings one participant's views up to date. Returns FC_E_AGAIN if the deadline passes first, and
  * FC_E_MISSING if the participant has no reading key here. */
-FC_MUST_USE enum fc_err fc_private_views_catch_up_participant(struct fc_private_views *views,
-                                                              const struct fc_hash *participant,
-                                                              uint64_t deadline_us);
+enum fc_err fc_private_views_catch_up_participant(struct fc_private_views *views,
+                                                  const struct fc_hash *participant,
+                                                  uint64_t deadline_us);
 
 /* Schedules a rebuild of every view's search index. */
-FC_MUST_USE enum fc_err fc_private_views_reindex(struct fc_private_views *views);
+enum fc_err fc_private_views_reindex(struct fc_private_views *views);
 
 /* Catches up, and erases removed text from the files of all views. Returns the errors of catching
  * up and of fc_scrub_run. */
-FC_MUST_USE enum fc_err fc_private_views_scrub(struct fc_private_views *views);
+enum fc_err fc_private_views_scrub(struct fc_private_views *views);
 
 struct fc_private_view_status {
     const char *name; /* of its key */
@@ -62,15 +61,16 @@ struct fc_private_view_status {
 
 /* Calls `visit` for each view, in order of name. If the node is not `running`, the counts are read
  * from the views' files, and `backlog` and `ready` are meaningless. */
-FC_MUST_USE enum fc_err fc_private_views_status(
-    struct fc_private_views *views, bool running,
-    void (*visit)(void *ctx, const struct fc_private_view_status *status), void *ctx);
+enum fc_err fc_private_views_status(struct fc_private_views *views, bool running,
+                                    void (*visit)(void *ctx,
+                                                  const struct fc_private_view_status *status),
+                                    void *ctx);
 
 /* -- on any thread ----------------------------------------------------------------------------- */
 
 /* Deletes the views whose key files are gone, whether or not a node runs. Fails with FC_E_IO or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_private_views_delete_orphans(const struct fc_home *home);
+enum fc_err fc_private_views_delete_orphans(const struct fc_home *home);
 
 /* Read access to several views, each as it was at one commit. */
 struct fc_private_snapshot {
@@ -89,10 +89,9 @@ struct fc_private_snapshot {
  *
  * Returns FC_E_BOUND if there are too many keys, and FC_E_AGAIN if a view is being built or cannot
  * be kept up to date. Also fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_private_snapshot_begin(struct fc_private_views *views,
-                                                  struct fc_replica *source,
-                                                  const struct fc_hash *participants, size_t count,
-                                                  struct fc_private_snapshot *out);
+enum fc_err fc_private_snapshot_begin(struct fc_private_views *views, struct fc_replica *source,
+                                      const struct fc_hash *participants, size_t count,
+                                      struct fc_private_snapshot *out);
 
 /* Call it before `source` ends or changes. An empty snapshot is fine. */
 void fc_private_snapshot_end(struct fc_private_snapshot *snapshot);

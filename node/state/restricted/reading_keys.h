@@ -27,9 +27,8 @@ struct fc_reading_keys {
 
 /* Loads the keys of one participant, or of all if `participant` is NULL. Finish `out` after use.
  * Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_reading_keys_load(const struct fc_home *home,
-                                             const struct fc_hash *participant,
-                                             struct fc_reading_keys *out);
+enum fc_err fc_reading_keys_load(const struct fc_home *home, const struct fc_hash *participant,
+                                 struct fc_reading_keys *out);
 void fc_reading_keys_finish(struct fc_reading_keys *keys); /* wipes the secrets */
 
 /* A number that changes when a file is added to keys/ or removed from it. It may miss a second
@@ -41,19 +40,15 @@ char *fc_reading_key_path(const struct fc_home *home, const struct fc_hash *part
                           const struct fc_key *public_key);
 
 /* Loads one key. Wipe it after use. Returns the errors of fc_keyfile_open. */
-FC_MUST_USE enum fc_err fc_reading_key_load(const struct fc_home *home,
-                                            const struct fc_hash *participant,
-                                            const struct fc_key *public_key,
-                                            struct fc_reading_key *out);
+enum fc_err fc_reading_key_load(const struct fc_home *home, const struct fc_hash *participant,
+                                const struct fc_key *public_key, struct fc_reading_key *out);
 
 /* Deletes a key's file. Returns the errors of fc_file_remove. */
-FC_MUST_USE enum fc_err fc_reading_key_remove(const struct fc_home *home,
-                                              const struct fc_hash *participant,
-                                              const struct fc_key *public_key);
+enum fc_err fc_reading_key_remove(const struct fc_home *home, const struct fc_hash *participant,
+                                  const struct fc_key *public_key);
 
 /* Generates a key and saves it. Returns the errors of fc_keyfile_create. */
-FC_MUST_USE enum fc_err fc_reading_key_create(const struct fc_home *home,
-                                              const struct fc_hash *participant,
-                                              struct fc_key *public_key);
+enum fc_err fc_reading_key_create(const struct fc_home *home, const struct fc_hash *participant,
+                                  struct fc_key *public_key);
 
 #endif

@@ -76,12 +76,12 @@ struct fc_private_views {
 /* Opens a view if necessary, and keeps it open until fc_view_pool_release. Only the writer may
  * `create` it. Returns FC_E_MISSING if it does not exist, FC_E_AGAIN if its key is gone or it is
  * damaged, or the error from opening its store. */
-FC_MUST_USE enum fc_err fc_view_pool_acquire(struct fc_private_views *views,
-                                             struct fc_private_view *view, bool create);
+enum fc_err fc_view_pool_acquire(struct fc_private_views *views, struct fc_private_view *view,
+                                 bool create);
 
 /* The same for a caller that holds the mutex. */
-FC_MUST_USE enum fc_err fc_view_pool_acquire_locked(struct fc_private_views *views,
-                                                    struct fc_private_view *view, bool create);
+enum fc_err fc_view_pool_acquire_locked(struct fc_private_views *views,
+                                        struct fc_private_view *view, bool create);
 void fc_view_pool_release(struct fc_private_views *views, struct fc_private_view *view);
 
 /* The index of the first view whose name is not below `name`. */
@@ -97,7 +97,7 @@ bool fc_view_pool_has_key_file(const struct fc_home *home, const char *name);
 /* The remaining functions are only for the writer.
  *
  * Reads the key files, adds views for new ones, and deletes the views of those that are gone. */
-FC_MUST_USE enum fc_err fc_view_pool_load_keys(struct fc_private_views *views);
+enum fc_err fc_view_pool_load_keys(struct fc_private_views *views);
 
 /* Marks open views whose directories were deleted as damaged. */
 void fc_view_pool_check_directories(struct fc_private_views *views);
@@ -107,7 +107,6 @@ void fc_view_pool_drop_gone(struct fc_private_views *views);
 
 /* Closes a damaged view and deletes its files. Returns FC_E_AGAIN if it is in use; also fails with
  * FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_view_pool_discard(struct fc_private_views *views,
-                                             struct fc_private_view *view);
+enum fc_err fc_view_pool_discard(struct fc_private_views *views, struct fc_private_view *view);
 
 #endif

@@ -15,8 +15,8 @@ bool fc_view_needs_update(const struct fc_private_views *views, const struct fc_
  * A damaged view is deleted so that later calls rebuild it, which does not count as a failure.
  * Returns FC_E_AGAIN if readers still use the damaged view. Other errors are also logged, and kept
  * in `view->failure`. */
-FC_MUST_USE enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_view *view,
-                                       uint64_t deadline_us);
+enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_view *view,
+                           uint64_t deadline_us);
 
 /* Logs a failed update, schedules a retry and marks the view as not ready. A view that cannot be
  * updated might show what was taken down, so its readers have to wait. */
@@ -25,6 +25,6 @@ void fc_view_record_failure(struct fc_private_views *views, struct fc_private_vi
 
 /* Sets `view->entries` and `view->totals` from the store. The view must be acquired. Returns
  * FC_E_MISSING if it is new. */
-FC_MUST_USE enum fc_err fc_view_read_counts(struct fc_private_view *view);
+enum fc_err fc_view_read_counts(struct fc_private_view *view);
 
 #endif

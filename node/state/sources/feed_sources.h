@@ -16,9 +16,8 @@ struct fc_feed_sources {
 /* Lists the sources that publish with `feed_key`. If `with_keys` is set, also reads which entries
  * each source has published. Finish `sources` after use; after an error it is empty. Fails with
  * FC_E_NOMEM or the error from reading a file. */
-FC_MUST_USE enum fc_err fc_feed_sources_read(const struct fc_home *home,
-                                             const struct fc_key *feed_key, bool with_keys,
-                                             struct fc_feed_sources *sources);
+enum fc_err fc_feed_sources_read(const struct fc_home *home, const struct fc_key *feed_key,
+                                 bool with_keys, struct fc_feed_sources *sources);
 void fc_feed_sources_finish(struct fc_feed_sources *sources);
 
 /* Returns the source that published this entry and would overwrite a change to it, or NULL. The

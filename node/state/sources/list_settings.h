@@ -20,23 +20,22 @@ struct fc_stored_list_settings {      /* all zero is empty */
 };
 
 /* Returns FC_E_MISSING, FC_E_FORMAT if the file is damaged, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_list_settings_read(const struct fc_home *home, const char *source,
-                                              struct fc_stored_list_settings *out);
+enum fc_err fc_list_settings_read(const struct fc_home *home, const char *source,
+                                  struct fc_stored_list_settings *out);
 void fc_list_settings_finish(struct fc_stored_list_settings *stored);
 
 /* Adds a source together with its settings. Errors are those of fc_source_write for a new source.
  */
-FC_MUST_USE enum fc_err fc_list_source_create(const struct fc_home *home,
-                                              const struct fc_source *source,
-                                              const struct fc_list_settings *settings);
+enum fc_err fc_list_source_create(const struct fc_home *home, const struct fc_source *source,
+                                  const struct fc_list_settings *settings);
 
 /* Copies the settings between a home and a backup, if there are any. `*has_program` says whether
  * they have a mapping of their own. */
-FC_MUST_USE enum fc_err fc_list_settings_copy(const struct fc_home *from, const struct fc_home *to,
-                                              const char *source, bool *has_program);
+enum fc_err fc_list_settings_copy(const struct fc_home *from, const struct fc_home *to,
+                                  const char *source, bool *has_program);
 
 /* The source's folder must exist. Returns the errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_list_settings_write(const struct fc_home *home, const char *source,
-                                               const struct fc_list_settings *settings);
+enum fc_err fc_list_settings_write(const struct fc_home *home, const char *source,
+                                   const struct fc_list_settings *settings);
 
 #endif

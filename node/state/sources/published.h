@@ -25,26 +25,24 @@
 
 /* Appends the hashes in one of the files above, for the source called `name`. A missing file is
  * empty. Returns FC_E_FORMAT if the file is damaged; also fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_source_keys_read(const struct fc_home *home, const char *name,
-                                            const char *file, struct fc_buf *hashes);
+enum fc_err fc_source_keys_read(const struct fc_home *home, const char *name, const char *file,
+                                struct fc_buf *hashes);
 
 /* Replaces one of those files. Returns the errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_source_keys_write(const struct fc_home *home, const char *name,
-                                             const char *file, struct fc_span hashes);
+enum fc_err fc_source_keys_write(const struct fc_home *home, const char *name, const char *file,
+                                 struct fc_span hashes);
 
 /* Deletes one of those files, if it exists. Returns the errors of fc_file_remove. */
-FC_MUST_USE enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name,
-                                              const char *file);
+enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name, const char *file);
 
 /* Copies one of those files to the source of the same name in another home, unless it is empty.
  * Returns the errors of reading and writing it. */
-FC_MUST_USE enum fc_err fc_source_keys_copy(const struct fc_home *from, const struct fc_home *to,
-                                            const char *name, const char *file);
+enum fc_err fc_source_keys_copy(const struct fc_home *from, const struct fc_home *to,
+                                const char *name, const char *file);
 
 /* Finds the participant that the source publishes as. Returns FC_E_MISSING if none has the key, id
  * or name in `source->as`, or an error of fc_config_load. */
-FC_MUST_USE enum fc_err fc_source_participant(const struct fc_home *home,
-                                              const struct fc_source *source,
-                                              const struct fc_ledger *ledger, struct fc_hash *id);
+enum fc_err fc_source_participant(const struct fc_home *home, const struct fc_source *source,
+                                  const struct fc_ledger *ledger, struct fc_hash *id);
 
 #endif

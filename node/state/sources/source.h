@@ -173,7 +173,7 @@ bool fc_source_url_has_credential(const char *url);
 
 /* Moves a password and an API key from `url` to the source's credential. Returns the errors of
  * fc_url_credentials_extract. The URL must be shorter than FC_URL_BYTES. */
-FC_MUST_USE enum fc_err fc_source_extract_credential(struct fc_source *source, char *url);
+enum fc_err fc_source_extract_credential(struct fc_source *source, char *url);
 
 /* Writes the API key that was published, which is empty if none was. Returns `out`. */
 const char *fc_source_exposed_key(const struct fc_source *source, char out[FC_URL_BYTES]);
@@ -192,23 +192,20 @@ bool fc_source_is_listed(const struct fc_source *source);
 /* Writes the configuration. Errors: with `is_new`, FC_E_KNOWN if the name is taken and FC_E_BOUND
  * if there are too many sources; FC_E_ARG if the name is invalid or a string is too long; FC_E_IO,
  * FC_E_FULL, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source,
-                                        bool is_new);
+enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source,
+                            bool is_new);
 
 /* Writes the harvest state. */
-FC_MUST_USE enum fc_err fc_source_write_state(const struct fc_home *home,
-                                              const struct fc_source *source);
+enum fc_err fc_source_write_state(const struct fc_home *home, const struct fc_source *source);
 
 /* Finds a source by name or URL. Errors: FC_E_MISSING; FC_E_FORMAT if its file is damaged. */
-FC_MUST_USE enum fc_err fc_source_find(const struct fc_home *home, const char *text,
-                                       struct fc_source *source);
+enum fc_err fc_source_find(const struct fc_home *home, const char *text, struct fc_source *source);
 
 /* Lists all sources by name, skipping damaged ones. The caller frees the array. */
-FC_MUST_USE enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **sources,
-                                       size_t *count);
+enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **sources, size_t *count);
 
 /* Removes the source but not its entries. */
-FC_MUST_USE enum fc_err fc_source_remove(const struct fc_home *home, const char *name);
+enum fc_err fc_source_remove(const struct fc_home *home, const char *name);
 
 /* Returns the path of a file in a source's folder, which the caller frees, or NULL if out of
  * memory. */
@@ -219,8 +216,8 @@ char *fc_source_path(const struct fc_home *home, const char *name, const char *f
 #define FC_SOURCE_UNNAMED "restricted"
 
 /* Derives an unused source name from a URL, such as "data.example" or "data.example-2". */
-FC_MUST_USE enum fc_err fc_source_choose_name(const struct fc_home *home, const char *url,
-                                              char name[FC_HOME_NAME_BYTES_MAX + 1]);
+enum fc_err fc_source_choose_name(const struct fc_home *home, const char *url,
+                                  char name[FC_HOME_NAME_BYTES_MAX + 1]);
 
 /* Returns when the next harvest is due, after one that ended at `now_ms`. Failures are retried with
  * exponential backoff. `retry_ms` is the delay that the server requested, or 0. It is honoured up
@@ -262,21 +259,19 @@ void fc_source_json(struct fc_json *json, const char *key, const struct fc_sourc
 void fc_source_json_own(struct fc_json *json, const char *key, const struct fc_source *source);
 
 /* Prepends a harvest (one JSON object) to the report. */
-FC_MUST_USE enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
-                                             struct fc_span harvest);
+enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
+                                 struct fc_span harvest);
 
 /* Empties the lists in the report, which quote keys and values, and marks them with
  * "details_erased". An unreadable report is deleted. Returns FC_E_MISSING if there is no report. */
-FC_MUST_USE enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name,
-                                               bool *changed);
+enum fc_err fc_source_erase_report(const struct fc_home *home, const char *name, bool *changed);
 
 /* Appends the report's text, {"harvests": [...]}. Returns FC_E_MISSING before the first harvest. */
-FC_MUST_USE enum fc_err fc_source_read_report(const struct fc_home *home, const char *name,
-                                              struct fc_buf *out);
+enum fc_err fc_source_read_report(const struct fc_home *home, const char *name, struct fc_buf *out);
 
 /* Parses the report. The caller frees `*report`. Returns those errors, or FC_E_JSON. */
-FC_MUST_USE enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
-                                              struct fc_json_value **report);
+enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
+                                  struct fc_json_value **report);
 
 /* Marks a source as being harvested. `fd` is its lock file, open for writing. The kernel removes
  * the mark when the file is closed, however the process ends. */

@@ -17,6 +17,6 @@ void fc_url_credentials_remove(char *url);
 /* Removes the user and password from the URL, and writes them as the value of an Authorization
  * header. Leaves `header` unchanged if the URL has none. Returns FC_E_BOUND if they are too long,
  * or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_url_credentials_extract(char *url, char header[FC_LOGIN_BYTES]);
+enum fc_err fc_url_credentials_extract(char *url, char header[FC_LOGIN_BYTES]);
 
 #endif

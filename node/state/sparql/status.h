@@ -31,13 +31,13 @@ struct fc_sparql_status {
 bool fc_sparql_status_equal(const struct fc_sparql_status *a, const struct fc_sparql_status *b);
 
 /* Fails with FC_E_IO, FC_E_FULL or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sparql_status_save(const struct fc_home *home,
-                                              const struct fc_sparql_status *status);
+enum fc_err fc_sparql_status_save(const struct fc_home *home,
+                                  const struct fc_sparql_status *status);
 void fc_sparql_status_remove(const struct fc_home *home);
 
 /* Whether the last attempt to update the triple store failed. Returns an error if its file exists
  * but cannot be read. */
-FC_MUST_USE enum fc_err fc_sparql_status_is_failing(const struct fc_home *home, bool *is_failing);
+enum fc_err fc_sparql_status_is_failing(const struct fc_home *home, bool *is_failing);
 
 /* These three report the saved status: as lines of `fedcat status`, as the member "sparql" of an
  * open object, and as metrics. They write nothing if there is no file. */

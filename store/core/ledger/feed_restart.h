@@ -22,15 +22,14 @@ enum { FC_RESTART_MARGIN = 1000000 };
  * The new incarnation also skips those of lapsed certificates, which a later charter did not keep
  * in force (numbers.h). Heads that were signed under them may still circulate, so their numbers
  * should not be reused. */
-FC_MUST_USE enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version held,
-                                               struct fc_certificate *certificate);
+enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version held,
+                                   struct fc_certificate *certificate);
 
 /* Turns an ordinary renewal into one that restarts the feed. `last_signed` is the last version that
  * the participant's node signed, as `status` reports there. Returns FC_E_ARG if that is not in this
  * certificate's incarnation, and FC_E_BOUND if no incarnation or sequence number is left. */
-FC_MUST_USE enum fc_err fc_certificate_restart(const struct fc_ledger *ledger,
-                                               fc_version last_signed,
-                                               struct fc_certificate *certificate);
+enum fc_err fc_certificate_restart(const struct fc_ledger *ledger, fc_version last_signed,
+                                   struct fc_certificate *certificate);
 
 /* Returns the current certificate of the participant that once had this feed key and has replaced
  * it, or NULL if the key is still in use or was never a participant's. The result is borrowed until

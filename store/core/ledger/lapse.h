@@ -17,14 +17,14 @@ struct fc_decisions {
  * supersedes. A member's first certificate under an excluded charter is listed once a later one is
  * in force, because some nodes lack it (gaps.h). There are none while the chain of charters is
  * disputed or lacks a carry list. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions *out);
+enum fc_err fc_ledger_lapsed(const struct fc_ledger *ledger, struct fc_decisions *out);
 
 /* Lists the decisions that would lapse if the next charter's carry list were `hashes`, which must
  * be ascending. A recovery (a participant's replacement of its own feed key) shares the fate of the
  * certificate that it extends, so it is listed only if that certificate is omitted. Returns the
  * errors of fc_ledger_carry_over. */
-FC_MUST_USE enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span hashes,
-                                          struct fc_decisions *out);
+enum fc_err fc_ledger_omitted(const struct fc_ledger *ledger, struct fc_span hashes,
+                              struct fc_decisions *out);
 
 /* Whether the ascending `hashes` of a carry list contain `hash`. */
 bool fc_carry_contains(struct fc_span hashes, const struct fc_hash *hash);
@@ -37,8 +37,8 @@ const struct fc_held *fc_ledger_charter_of(const struct fc_ledger *ledger,
  * of the latest recovery, unless it is such a first one. Nodes with equal ledgers write equal
  * bytes, so their governors' signatures can be merged. Returns FC_E_ARG if the record is not a
  * decision of the governors, FC_E_FORMAT or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ledger_reissue(const struct fc_ledger *ledger,
-                                          const struct fc_record *record, struct fc_buf *out);
+enum fc_err fc_ledger_reissue(const struct fc_ledger *ledger, const struct fc_record *record,
+                              struct fc_buf *out);
 
 /* A held charter that follows `previous`, the one with the lowest hash; NULL if there is none. */
 const struct fc_held *fc_ledger_successor(const struct fc_ledger *ledger,

@@ -10,13 +10,13 @@
 
 struct fc_ledger;
 
-FC_MUST_USE enum fc_err fc_ledger_create(const struct fc_hash *federation,
-                                         struct fc_verifier verifier, struct fc_ledger **ledger);
+enum fc_err fc_ledger_create(const struct fc_hash *federation,
+                             struct fc_verifier verifier, struct fc_ledger **ledger);
 void fc_ledger_destroy(struct fc_ledger *ledger); /* NULL is fine */
 /* What `ledger` is now, as an object of its own that stays so while `ledger` changes: for readers
  * on other threads. sharing.h says what it costs. Made and destroyed on the thread that changes
  * `ledger`; not for a ledger of a pool. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ledger_share(const struct fc_ledger *ledger, struct fc_ledger **out);
+enum fc_err fc_ledger_share(const struct fc_ledger *ledger, struct fc_ledger **out);
 /* Another verifier from here on. Not for a ledger of a pool, which has its own. */
 void fc_ledger_verify_with(struct fc_ledger *ledger, struct fc_verifier verifier);
 
@@ -48,20 +48,20 @@ struct fc_ledger_change {
  * A charter is held without its carry list, but comes into force with it. A record that does not
  * count, because of the charter it was signed under, is held all the same: a later record or a pin
  * may make it count. */
-FC_MUST_USE enum fc_err fc_ledger_add(struct fc_ledger *ledger, const struct fc_record *record,
-                                      struct fc_ledger_change *change);
+enum fc_err fc_ledger_add(struct fc_ledger *ledger, const struct fc_record *record,
+                          struct fc_ledger_change *change);
 
 /* Anyone can attach signatures to a record, because its hash leaves them out. If this one has any
  * that are invalid or by keys without a say in it, appends a copy without them; otherwise nothing.
  * The copy of evidence has another hash. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ledger_trim_signatures(const struct fc_ledger *ledger,
-                                                  const struct fc_record *record,
-                                                  struct fc_buf *out);
+enum fc_err fc_ledger_trim_signatures(const struct fc_ledger *ledger,
+                                      const struct fc_record *record,
+                                      struct fc_buf *out);
 
 /* Settles rival charters for this node; a pin of one takes back that of another. Kept by the
  * replica, given again after each create. Records found before the call must be found again.
  * FC_E_MISSING when no such charter is held. */
-FC_MUST_USE enum fc_err fc_ledger_pin(struct fc_ledger *ledger, const struct fc_hash *charter);
+enum fc_err fc_ledger_pin(struct fc_ledger *ledger, const struct fc_hash *charter);
 
 /* Borrowed from the ledger until the next add. */
 struct fc_held {
@@ -94,8 +94,8 @@ struct fc_participant {
     bool unsettled;       /* the certificate hangs on a disputed charter */
 };
 /* FC_E_MISSING when no certificate is held. */
-FC_MUST_USE enum fc_err fc_ledger_participant(const struct fc_ledger *ledger,
-                                              const struct fc_hash *id, struct fc_participant *out);
+enum fc_err fc_ledger_participant(const struct fc_ledger *ledger,
+                                  const struct fc_hash *id, struct fc_participant *out);
 size_t fc_ledger_participant_count(const struct fc_ledger *ledger);
 /* In ascending order of id, index < count. */
 void fc_ledger_participant_at(const struct fc_ledger *ledger, size_t index,
@@ -112,16 +112,16 @@ bool fc_ledger_contested(const struct fc_ledger *ledger, const struct fc_hash *p
  * FC_E_QUOTA; FC_E_REVOKED (removed, or recoveries in conflict); FC_E_CONTESTED; FC_E_FROZEN
  * (beyond the last valid version; store/core/ledger/frozen.h); FC_E_STALE (an incarnation older
  * than the standing one, above its floor). */
-FC_MUST_USE enum fc_err fc_ledger_judge(const struct fc_ledger *ledger, const struct fc_head *head,
-                                        struct fc_key *key);
+enum fc_err fc_ledger_judge(const struct fc_ledger *ledger, const struct fc_head *head,
+                            struct fc_key *key);
 /* The same of a head that was accepted under this certificate once, whatever it says itself. */
-FC_MUST_USE enum fc_err fc_ledger_judge_again(const struct fc_ledger *ledger,
-                                              const struct fc_hash *certificate,
-                                              fc_version version);
+enum fc_err fc_ledger_judge_again(const struct fc_ledger *ledger,
+                                  const struct fc_hash *certificate,
+                                  fc_version version);
 /* Puts the two records in order and checks that they are evidence; appends an evidence record.
  * FC_E_ARG when they are not. */
-FC_MUST_USE enum fc_err fc_ledger_evidence(const struct fc_ledger *ledger, struct fc_span first,
-                                           struct fc_span second, struct fc_buf *out);
+enum fc_err fc_ledger_evidence(const struct fc_ledger *ledger, struct fc_span first,
+                               struct fc_span second, struct fc_buf *out);
 
 /* NULL or the takedown that covers this content. */
 const struct fc_held *fc_ledger_takedown(const struct fc_ledger *ledger,
@@ -145,25 +145,25 @@ size_t fc_ledger_participant_node_count(const struct fc_ledger *ledger, const st
 void fc_ledger_participant_node_at(const struct fc_ledger *ledger, const struct fc_hash *id,
                                    size_t index, struct fc_node *out);
 /* Calls back for the nodes that it names within its quota, also while it is revoked. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ledger_claimed_nodes(const struct fc_ledger *ledger,
-                                                const struct fc_hash *id,
-                                                void (*each)(void *ctx, const struct fc_node *node),
-                                                void *ctx);
+enum fc_err fc_ledger_claimed_nodes(const struct fc_ledger *ledger,
+                                    const struct fc_hash *id,
+                                    void (*each)(void *ctx, const struct fc_node *node),
+                                    void *ctx);
 size_t fc_ledger_node_count(const struct fc_ledger *ledger);
 void fc_ledger_node_at(const struct fc_ledger *ledger, size_t index, struct fc_node *out);
 /* The indexes of the nodes with an endpoint, valid until the ledger changes. */
 const uint32_t *fc_ledger_reachable(const struct fc_ledger *ledger, size_t *count);
 /* FC_E_MISSING when `key` is no member's node, or its operator is revoked. */
-FC_MUST_USE enum fc_err fc_ledger_node(const struct fc_ledger *ledger, const struct fc_key *key,
-                                       struct fc_node *out);
+enum fc_err fc_ledger_node(const struct fc_ledger *ledger, const struct fc_key *key,
+                           struct fc_node *out);
 
 /* The node as one claimant describes it, index < its `claims`. The first claim is the one that wins.
  * If that has no endpoint, fc_ledger_node gives those of another that is as well `certified`. */
 void fc_ledger_node_claim_at(const struct fc_ledger *ledger, const struct fc_key *key,
                              uint32_t index, struct fc_node *out);
 /* As fc_ledger_node, but prefers the claim of `operator_id`: a node knows who runs it. */
-FC_MUST_USE enum fc_err fc_ledger_own_node(const struct fc_ledger *ledger, const struct fc_key *key,
-                                           const struct fc_hash *operator_id, struct fc_node *out);
+enum fc_err fc_ledger_own_node(const struct fc_ledger *ledger, const struct fc_key *key,
+                               const struct fc_hash *operator_id, struct fc_node *out);
 
 /* A certificate, revocation or takedown that is held and counts. */
 bool fc_ledger_in_force(const struct fc_ledger *ledger, const struct fc_hash *record);
@@ -171,12 +171,12 @@ bool fc_ledger_in_force(const struct fc_ledger *ledger, const struct fc_hash *re
  * records in force, ascending. Where they are more than `most`, the oldest stay behind of those on
  * which nothing rests any more: certificates that were renewed with the same keys, and revocations
  * that a newer certificate ended. FC_E_BOUND when that does not suffice; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ledger_carry_over(const struct fc_ledger *ledger, size_t most,
-                                             struct fc_buf *hashes);
+enum fc_err fc_ledger_carry_over(const struct fc_ledger *ledger, size_t most,
+                                 struct fc_buf *hashes);
 
 /* Over the hashes of all records held but checkpoints, ascending: equal digests and pins mean
  * equal decisions. Worked out when first asked for after a change. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct fc_hash *out);
+enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct fc_hash *out);
 
 /* In ascending order of hash, index < count. */
 size_t fc_ledger_checkpoint_count(const struct fc_ledger *ledger);

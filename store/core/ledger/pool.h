@@ -23,10 +23,10 @@ struct fc_ledger_id fc_ledger_id(const struct fc_ledger *ledger);
 
 /* A ledger that holds what one with this id held, without checkpoints. FC_E_MISSING when none is
  * known to the pool: fill one, and have it join. */
-FC_MUST_USE enum fc_err fc_ledger_pool_open(struct fc_ledger_pool *pool,
-                                            const struct fc_hash *federation,
-                                            const struct fc_ledger_id *id,
-                                            struct fc_ledger **ledger);
+enum fc_err fc_ledger_pool_open(struct fc_ledger_pool *pool,
+                                const struct fc_hash *federation,
+                                const struct fc_ledger_id *id,
+                                struct fc_ledger **ledger);
 /* A ledger that was filled by itself is one of the pool's from here on. */
 void fc_ledger_pool_join(struct fc_ledger_pool *pool, struct fc_ledger *ledger);
 

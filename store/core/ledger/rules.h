@@ -32,10 +32,10 @@ struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct f
  * is greater than `above`, in force or not. A result other than FC_OK stops the iteration and is
  * returned. */
 typedef enum fc_err fc_section_visitor(void *ctx, const struct fc_held *rule, uint64_t serial);
-FC_MUST_USE enum fc_err fc_ledger_each_section(const struct fc_ledger *ledger,
-                                               const struct fc_hash *participant,
-                                               const struct fc_hash *key_hash, uint64_t above,
-                                               fc_section_visitor *each, void *ctx);
+enum fc_err fc_ledger_each_section(const struct fc_ledger *ledger,
+                                   const struct fc_hash *participant,
+                                   const struct fc_hash *key_hash, uint64_t above,
+                                   fc_section_visitor *each, void *ctx);
 
 /* Whether a dispute keeps this rule out of force. */
 bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record);
@@ -48,9 +48,9 @@ const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
 
 /* Calls back for each of a participant's rules in force, in order of H(key). A return other than
  * FC_OK stops and is returned. */
-FC_MUST_USE enum fc_err fc_ledger_rulings(
-    const struct fc_ledger *ledger, const struct fc_hash *participant,
-    enum fc_err (*each)(void *ctx, const struct fc_ruling *ruling), void *ctx);
+enum fc_err fc_ledger_rulings(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                              enum fc_err (*each)(void *ctx, const struct fc_ruling *ruling),
+                              void *ctx);
 
 /* Whether any rule about the participant is held, in force or not. */
 bool fc_ledger_has_rules(const struct fc_ledger *ledger, const struct fc_hash *participant);

@@ -17,8 +17,7 @@ void fc_holder_list_finish(struct fc_holder_list *list);
 
 /* Brings the list up to date. Call it with the same key each time, and with no transaction open.
  * After an error of the store or FC_E_NOMEM, the list is empty. */
-FC_MUST_USE enum fc_err fc_holder_list_update(struct fc_holder_list *list,
-                                              struct fc_replica *replica,
-                                              const struct fc_hash *key_hash);
+enum fc_err fc_holder_list_update(struct fc_holder_list *list, struct fc_replica *replica,
+                                  const struct fc_hash *key_hash);
 
 #endif

@@ -18,25 +18,21 @@ struct fc_imposition {
 };
 
 /* Gets the mark of one stored certificate. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_imposition_of(struct fc_replica *replica,
-                                         const struct fc_held *certificate,
-                                         struct fc_imposition *out);
+enum fc_err fc_imposition_of(struct fc_replica *replica, const struct fc_held *certificate,
+                             struct fc_imposition *out);
 
 /* Calls back for each marked certificate of a participant, oldest first. A return other than FC_OK
  * stops and is returned. */
 typedef enum fc_err fc_imposition_visitor(void *ctx, const struct fc_imposition *imposition);
-FC_MUST_USE enum fc_err fc_impositions_each(struct fc_replica *replica,
-                                            const struct fc_hash *participant,
-                                            fc_imposition_visitor *each, void *ctx);
+enum fc_err fc_impositions_each(struct fc_replica *replica, const struct fc_hash *participant,
+                                fc_imposition_visitor *each, void *ctx);
 
 /* The same for all participants. */
-FC_MUST_USE enum fc_err fc_impositions_all(struct fc_replica *replica, fc_imposition_visitor *each,
-                                           void *ctx);
+enum fc_err fc_impositions_all(struct fc_replica *replica, fc_imposition_visitor *each, void *ctx);
 
 /* The participant's latest mark. Renewals of the same keys do not change its date. */
-FC_MUST_USE enum fc_err fc_imposition_latest(struct fc_replica *replica,
-                                             const struct fc_hash *participant,
-                                             struct fc_imposition *out);
+enum fc_err fc_imposition_latest(struct fc_replica *replica, const struct fc_hash *participant,
+                                 struct fc_imposition *out);
 
 /* Identifies the keys that a certificate sets. A renewal with the same keys has the same id. */
 struct fc_hash fc_imposition_id(const struct fc_certificate *certificate);
@@ -48,6 +44,6 @@ bool fc_impositions_are_new(struct fc_replica *replica);
  *
  * Call it only while the records are in sync with the peers. A renewed certificate may name a key
  * that the owner chose in a recovery, and it looks imposed until that recovery arrives. */
-FC_MUST_USE enum fc_err fc_impositions_remember(struct fc_replica *replica, uint64_t now_ms);
+enum fc_err fc_impositions_remember(struct fc_replica *replica, uint64_t now_ms);
 
 #endif

@@ -20,7 +20,7 @@ struct fc_settlement {
 
 /* Reports how far the charters are settled. The records are borrowed from the ledger. Returns the
  * store's errors. */
-FC_MUST_USE enum fc_err fc_settling_state(struct fc_replica *replica, struct fc_settlement *out);
+enum fc_err fc_settling_state(struct fc_replica *replica, struct fc_settlement *out);
 
 /* Whether a pinned charter has rivals that were not known when it was pinned. */
 bool fc_settling_has_new_rival(struct fc_replica *replica, const struct fc_held *charter,
@@ -32,7 +32,6 @@ bool fc_settling_is_due(struct fc_replica *replica, uint64_t now_ms, uint64_t pe
 /* Starts the periods of new charters, and pins those whose period is over. A period of 0 never
  * ends. Call it only while the clock is trusted and the records are in sync. Needs the write
  * transaction, and returns the store's errors. */
-FC_MUST_USE enum fc_err fc_settling_run(struct fc_replica *replica, uint64_t now_ms,
-                                        uint64_t period_ms);
+enum fc_err fc_settling_run(struct fc_replica *replica, uint64_t now_ms, uint64_t period_ms);
 
 #endif

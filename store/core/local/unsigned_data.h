@@ -10,6 +10,6 @@
 
 /* Sets `*count` to the number of records that were dropped or trimmed. Needs the write transaction,
  * and returns the store's errors. */
-FC_MUST_USE enum fc_err fc_unsigned_data_drop(struct fc_replica *replica, uint32_t *count);
+enum fc_err fc_unsigned_data_drop(struct fc_replica *replica, uint32_t *count);
 
 #endif

@@ -21,8 +21,7 @@ struct fc_witness_request {
  * - FC_E_STALE: this node has a different head.
  * - FC_E_REVOKED, FC_E_CONTESTED or FC_E_DISPUTED: the feed is in that state.
  * - FC_E_UNKNOWN: this node lacks records that the receipt needs. */
-FC_MUST_USE enum fc_err fc_witness_sign(struct fc_replica *replica,
-                                        const struct fc_witness_request *request,
-                                        struct fc_buf *out);
+enum fc_err fc_witness_sign(struct fc_replica *replica, const struct fc_witness_request *request,
+                            struct fc_buf *out);
 
 #endif

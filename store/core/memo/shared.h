@@ -8,7 +8,7 @@
 
 struct fc_shared;
 /* FC_E_NOMEM. The ledgers' signatures are checked with `verifier`. */
-FC_MUST_USE enum fc_err fc_shared_create(struct fc_verifier verifier, struct fc_shared **shared);
+enum fc_err fc_shared_create(struct fc_verifier verifier, struct fc_shared **shared);
 /* Its replicas must be closed. NULL is fine. */
 void fc_shared_destroy(struct fc_shared *shared);
 

@@ -34,12 +34,12 @@ enum { FC_ITEM_FRAME_BYTES_MAX = FC_CONTENT_BYTES_MAX + 64 };
 
 void fc_item_write(const struct fc_item *item, struct fc_buf *out);
 /* Reads the next item; spans borrow from the input. FC_E_FORMAT, FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_item_read(struct fc_unpack *in, struct fc_item *out);
+enum fc_err fc_item_read(struct fc_unpack *in, struct fc_item *out);
 /* The same, but faster, because an entry's `key_hash` is left zero. */
-FC_MUST_USE enum fc_err fc_item_read_unhashed(struct fc_unpack *in, struct fc_item *out);
+enum fc_err fc_item_read_unhashed(struct fc_unpack *in, struct fc_item *out);
 /* The frame of an item that was just read, taken from the front of `frames`. FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_item_frame(const struct fc_item *item, struct fc_span *frames,
-                                      struct fc_span *frame);
+enum fc_err fc_item_frame(const struct fc_item *item, struct fc_span *frames,
+                          struct fc_span *frame);
 
 struct fc_walk_node {
     struct fc_subtree self;
@@ -48,6 +48,6 @@ struct fc_walk_node {
 };
 void fc_walk_nodes_write(const struct fc_walk_node nodes[16], struct fc_buf *out);
 /* Checks too that children hash to their parent and that counts add up. */
-FC_MUST_USE enum fc_err fc_walk_nodes_parse(struct fc_span bytes, struct fc_walk_node nodes[16]);
+enum fc_err fc_walk_nodes_parse(struct fc_span bytes, struct fc_walk_node nodes[16]);
 
 #endif

@@ -48,8 +48,8 @@ struct fc_proof {
 };
 /* Checks everything from the charter of version 1, whose hash must be `federation`. Needs no store.
  * FC_E_FORMAT, FC_E_FEDERATION, FC_E_QUORUM, FC_E_SIGNATURE, FC_E_ROOT, FC_E_DENIED. */
-FC_MUST_USE enum fc_err fc_proof_check(struct fc_span proof, const struct fc_hash *federation,
-                                       struct fc_verifier verifier, struct fc_proof *out);
+enum fc_err fc_proof_check(struct fc_span proof, const struct fc_hash *federation,
+                           struct fc_verifier verifier, struct fc_proof *out);
 /* Whether the charter, which may be NULL, lists `key` as a governor. */
 bool fc_proof_governs(const struct fc_charter *charter, const struct fc_key *key);
 /* A recovery certificate may differ from the one it rests on in r, feed key, incarnation (by as

@@ -24,7 +24,7 @@ bool fc_receipt_covers(const struct fc_checkpoint *receipt, const struct fc_head
 /* Appends a copy of the encoded proof, with its list of checkpoints replaced by `receipts`. Each
  * receipt is already encoded as an item of that list, as a witness sends it. Nothing is verified.
  * Can fail with FC_E_FORMAT or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_receipts_attach(struct fc_span proof, const struct fc_span *receipts,
-                                           uint32_t count, struct fc_buf *out);
+enum fc_err fc_receipts_attach(struct fc_span proof, const struct fc_span *receipts, uint32_t count,
+                               struct fc_buf *out);
 
 #endif

@@ -34,22 +34,22 @@ struct fc_subtree {
 
 /* Brings the tree in line with rows of `generation` after those `keys` (sorted, unique) were put or
  * deleted. O(keys x log n). Errors of fc_kv_put. */
-FC_MUST_USE enum fc_err fc_tree_update(struct fc_txn *txn, uint32_t generation,
-                                       const struct fc_hash *keys, size_t count,
-                                       struct fc_subtree *root);
+enum fc_err fc_tree_update(struct fc_txn *txn, uint32_t generation,
+                           const struct fc_hash *keys, size_t count,
+                           struct fc_subtree *root);
 /* The whole tree from the rows, bottom up, replacing what is there: after a load, or a repair. */
-FC_MUST_USE enum fc_err fc_tree_build(struct fc_txn *txn, uint32_t generation,
-                                      struct fc_subtree *root);
+enum fc_err fc_tree_build(struct fc_txn *txn, uint32_t generation,
+                          struct fc_subtree *root);
 /* The same without writing: what the root should be. */
-FC_MUST_USE enum fc_err fc_tree_compute(struct fc_txn *txn, uint32_t generation,
-                                        struct fc_subtree *root);
-FC_MUST_USE enum fc_err fc_tree_root(struct fc_txn *txn, uint32_t generation,
-                                     struct fc_subtree *root);
+enum fc_err fc_tree_compute(struct fc_txn *txn, uint32_t generation,
+                            struct fc_subtree *root);
+enum fc_err fc_tree_root(struct fc_txn *txn, uint32_t generation,
+                         struct fc_subtree *root);
 /* The subtree at `prefix`: count 0 when empty. `children`, if not NULL, gets 16 subtrees when it is
  * an inner node; `*inner` says whether it is. */
-FC_MUST_USE enum fc_err fc_tree_node(struct fc_txn *txn, uint32_t generation,
-                                     const struct fc_prefix *prefix, struct fc_subtree *self,
-                                     bool *inner, struct fc_subtree children[16]);
+enum fc_err fc_tree_node(struct fc_txn *txn, uint32_t generation,
+                         const struct fc_prefix *prefix, struct fc_subtree *self,
+                         bool *inner, struct fc_subtree children[16]);
 /* Hash of 16 places; `bucket` picks the personal string. */
 struct fc_hash fc_tree_hash16(const struct fc_hash places[16], bool bucket);
 
@@ -59,12 +59,12 @@ struct fc_hash fc_tree_hash16(const struct fc_hash places[16], bool bucket);
  * Inclusion: one leaf, its position in its bucket and 4 sibling hashes appended to the others.
  * Absence: position nil, and all leaves of the bucket where the key would be (maybe none).
  * About 700 B at a hundred thousand entries. */
-FC_MUST_USE enum fc_err fc_tree_prove(struct fc_txn *txn, uint32_t generation,
-                                      const struct fc_hash *key_hash, struct fc_buf *out);
+enum fc_err fc_tree_prove(struct fc_txn *txn, uint32_t generation,
+                          const struct fc_hash *key_hash, struct fc_buf *out);
 /* FC_OK: *present says which was proven, *leaf is the proven leaf when present. FC_E_ROOT when the
  * proof does not lead to `root`; FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_tree_check(struct fc_span proof, const struct fc_hash *root,
-                                      const struct fc_hash *key_hash, bool *present,
-                                      struct fc_span *leaf);
+enum fc_err fc_tree_check(struct fc_span proof, const struct fc_hash *root,
+                          const struct fc_hash *key_hash, bool *present,
+                          struct fc_span *leaf);
 
 #endif

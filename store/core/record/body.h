@@ -46,11 +46,11 @@ FC_RECORD_TABLE(FC_RECORD_LAYOUT)
 const struct fc_body *fc_record_layout(enum fc_record_type type);
 
 /* FC_E_FORMAT, FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_body_read(const struct fc_body *body, const struct fc_record *record,
-                                     void *object);
+enum fc_err fc_body_read(const struct fc_body *body, const struct fc_record *record,
+                         void *object);
 /* FC_E_ARG when the reader would refuse it; nothing is appended then. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_body_write(const struct fc_body *body, const void *object,
-                                      struct fc_buf *out);
+enum fc_err fc_body_write(const struct fc_body *body, const void *object,
+                          struct fc_buf *out);
 
 /* What a field of NUMBER has; else 0. */
 uint64_t fc_field_number(const struct fc_body_field *field, const void *object);

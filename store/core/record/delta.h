@@ -33,7 +33,7 @@ struct fc_op {
 
 /* Appends the array; `ops` are sorted in place by key_hash first. FC_E_ARG on a repeated key or an
  * op the reader would refuse, FC_E_BOUND past FC_OPS_MAX or FC_OPS_BYTES_MAX. */
-FC_MUST_USE enum fc_err fc_ops_write(struct fc_op *ops, uint32_t count, struct fc_buf *out);
+enum fc_err fc_ops_write(struct fc_op *ops, uint32_t count, struct fc_buf *out);
 
 /* Reads op after op from an ops array that was checked whole by fc_ops_init. */
 struct fc_ops {
@@ -45,7 +45,7 @@ struct fc_ops {
     uint32_t count, next;
 };
 /* Checks every op, order and bounds. FC_E_FORMAT, FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_ops_init(struct fc_ops *ops, struct fc_span bytes);
+enum fc_err fc_ops_init(struct fc_ops *ops, struct fc_span bytes);
 bool fc_ops_next(struct fc_ops *ops, struct fc_op *out); /* false at the end */
 /* How many puts leave their entry with another status than active; of what is no array of ops,
  * those that were read until then. */
@@ -68,9 +68,9 @@ struct fc_delta {
     struct fc_ops list; /* the same, checked: read from a copy */
 };
 /* Checks form and that the ops hash to what the head says; not the signature. */
-FC_MUST_USE enum fc_err fc_delta_parse(struct fc_span bytes, struct fc_delta *out);
-FC_MUST_USE enum fc_err fc_delta_write(struct fc_span head_record, struct fc_span ops,
-                                       struct fc_buf *out);
+enum fc_err fc_delta_parse(struct fc_span bytes, struct fc_delta *out);
+enum fc_err fc_delta_write(struct fc_span head_record, struct fc_span ops,
+                           struct fc_buf *out);
 
 /* A content as it travels: salt and either the plain bytes or a zstd frame of them. */
 struct fc_content {

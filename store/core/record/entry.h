@@ -26,14 +26,14 @@ struct fc_entry {
 
 /* Row: [version, status, commitment, media type, size, key, salt, state]; H(key) is in the table's
  * key. Append; parse borrows from `row`. FC_E_CORRUPT: rows are our own. */
-FC_MUST_USE enum fc_err fc_entry_write(const struct fc_entry *entry, struct fc_buf *out);
-FC_MUST_USE enum fc_err fc_entry_parse(const struct fc_hash *key_hash, struct fc_span row,
-                                       struct fc_entry *out);
+enum fc_err fc_entry_write(const struct fc_entry *entry, struct fc_buf *out);
+enum fc_err fc_entry_parse(const struct fc_hash *key_hash, struct fc_span row,
+                           struct fc_entry *out);
 
 /* Leaf: [H(key), version, status, commitment, media type, size], personal "fedcat.leaf.1". The
  * parser fills the leaf's fields; the others are zero. */
-FC_MUST_USE enum fc_err fc_leaf_write(const struct fc_entry *entry, struct fc_buf *out);
-FC_MUST_USE enum fc_err fc_leaf_parse(struct fc_span leaf, struct fc_entry *out);
+enum fc_err fc_leaf_write(const struct fc_entry *entry, struct fc_buf *out);
+enum fc_err fc_leaf_parse(struct fc_span leaf, struct fc_entry *out);
 struct fc_hash fc_leaf_hash(struct fc_span leaf);
 
 /* Keys of the tables ENTRY and CONTENT: generation (4, big-endian) and H(key). */
@@ -42,12 +42,12 @@ struct fc_entry_key {
 };
 struct fc_entry_key fc_entry_key(uint32_t generation, const struct fc_hash *key_hash);
 /* Copies the row of a key into `hold` and parses it from there. FC_E_MISSING, FC_E_CORRUPT. */
-FC_MUST_USE enum fc_err fc_entry_get(struct fc_txn *txn, uint32_t generation,
-                                     const struct fc_hash *key_hash, struct fc_buf *hold,
-                                     struct fc_entry *out);
+enum fc_err fc_entry_get(struct fc_txn *txn, uint32_t generation,
+                         const struct fc_hash *key_hash, struct fc_buf *hold,
+                         struct fc_entry *out);
 /* Its content as it is kept, borrowed from the store; empty: it is not here. */
-FC_MUST_USE enum fc_err fc_entry_frame(struct fc_txn *txn, uint32_t generation,
-                                       const struct fc_entry *entry, struct fc_span *frame);
+enum fc_err fc_entry_frame(struct fc_txn *txn, uint32_t generation,
+                           const struct fc_entry *entry, struct fc_span *frame);
 
 /* Keys of BYVER and DELETED: generation, version, H(key). */
 struct fc_version_key {

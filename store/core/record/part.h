@@ -35,9 +35,8 @@ char *fc_part_key(struct fc_span main_key, uint64_t bits, unsigned count);
 
 /* Calls back for each reference to a part of `main_key` in its document, including repeated ones;
  * keys are borrowed from the document. A return other than FC_OK stops and is returned. */
-FC_MUST_USE enum fc_err fc_part_each_reference(struct fc_span main_key, struct fc_span document,
-                                               enum fc_err (*each)(void *ctx, struct fc_span key),
-                                               void *ctx);
+enum fc_err fc_part_each_reference(struct fc_span main_key, struct fc_span document,
+                                   enum fc_err (*each)(void *ctx, struct fc_span key), void *ctx);
 
 /* Whether the document refers to any part of `main_key`. */
 bool fc_part_has(struct fc_span main_key, struct fc_span document);

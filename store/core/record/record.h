@@ -81,9 +81,9 @@ struct fc_record {
 /* Reads the envelope and checks canonical form, bounds and the order of signers; the body's fields
  * are checked by the parsers below. A carry list and evidence bear no signature, a head, descriptor
  * or checkpoint at most one, an application at most two. FC_E_FORMAT, FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_record_parse(struct fc_span bytes, struct fc_record *record);
+enum fc_err fc_record_parse(struct fc_span bytes, struct fc_record *record);
 /* Reads the body by the rules of its type and drops what it read. FC_E_FORMAT, FC_E_BOUND. */
-FC_MUST_USE enum fc_err fc_record_check_body(const struct fc_record *record);
+enum fc_err fc_record_check_body(const struct fc_record *record);
 void fc_record_signature(const struct fc_record *record, uint32_t index, struct fc_signature *out);
 /* True when `key` is among the signers and its signature verifies. */
 bool fc_record_signed_by(const struct fc_record *record, const struct fc_key *key);
@@ -91,17 +91,17 @@ bool fc_record_signed_by(const struct fc_record *record, const struct fc_key *ke
 /* Writes a record around a body; signatures are sorted, repeats refused (FC_E_ARG). FC_E_ARG for a
  * body that is no canonical array, FC_E_BOUND for more signatures or bytes than the type may have,
  * FC_E_NOMEM. Appends. */
-FC_MUST_USE enum fc_err fc_record_write(enum fc_record_type type, struct fc_span body,
-                                        const struct fc_signature *signatures, uint32_t count,
-                                        struct fc_buf *out);
+enum fc_err fc_record_write(enum fc_record_type type, struct fc_span body,
+                            const struct fc_signature *signatures, uint32_t count,
+                            struct fc_buf *out);
 /* Writes `record` with one more signature, by `secret`; one already there by that key is replaced.
  * How m governors sign one file after the other. Appends. */
-FC_MUST_USE enum fc_err fc_record_cosign(const struct fc_record *record,
-                                         const struct fc_sign_key *secret, struct fc_buf *out);
+enum fc_err fc_record_cosign(const struct fc_record *record,
+                             const struct fc_sign_key *secret, struct fc_buf *out);
 /* The same with a signature that was made elsewhere. It is not verified. */
-FC_MUST_USE enum fc_err fc_record_add_signature(const struct fc_record *record,
-                                                const struct fc_signature *signature,
-                                                struct fc_buf *out);
+enum fc_err fc_record_add_signature(const struct fc_record *record,
+                                    const struct fc_signature *signature,
+                                    struct fc_buf *out);
 struct fc_hash fc_record_hash(enum fc_record_type type, struct fc_span body);
 
 /* Versions of a feed: incarnation in the upper 16 bits, seq in the lower 48. */
@@ -265,17 +265,17 @@ union fc_record_any {
  * checked. fc_NAME_body writes one; appends. FC_E_ARG when the reader would refuse it, FC_E_NOMEM.
  */
 #define FC_RECORD_FUNCTIONS(ID, number, name, ...)                                                 \
-    FC_MUST_USE enum fc_err fc_##name##_parse(const struct fc_record *record,                      \
-                                              struct fc_##name *out);                              \
-    FC_MUST_USE enum fc_err fc_##name##_body(const struct fc_##name *in, struct fc_buf *out);
+    enum fc_err fc_##name##_parse(const struct fc_record *record,                      \
+                                  struct fc_##name *out);                              \
+    enum fc_err fc_##name##_body(const struct fc_##name *in, struct fc_buf *out);
 FC_RECORD_TABLE(FC_RECORD_FUNCTIONS)
 #undef FC_RECORD_FUNCTIONS
 /* The same of any type: `out` is its struct, or a union that has it. */
-FC_MUST_USE enum fc_err fc_record_read_body(const struct fc_record *record, void *out);
+enum fc_err fc_record_read_body(const struct fc_record *record, void *out);
 
 /* Body, signed by one key, as a record: the common case. Appends. */
-FC_MUST_USE enum fc_err fc_record_sign(enum fc_record_type type, struct fc_span body,
-                                       const struct fc_sign_key *secret, struct fc_buf *out);
+enum fc_err fc_record_sign(enum fc_record_type type, struct fc_span body,
+                           const struct fc_sign_key *secret, struct fc_buf *out);
 
 /* The id a participant keeps for life: hash of its first feed key and recovery key. */
 struct fc_hash fc_participant_id(const struct fc_key *feed_key, const struct fc_key *recovery_key);

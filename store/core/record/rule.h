@@ -39,7 +39,7 @@ bool fc_rule_shown(const struct fc_takedown *takedown, struct fc_rule *out);
 
 /* Appends the reason with its tag. Returns FC_E_BOUND if that is longer than FC_TEXT_BYTES_MAX,
  * FC_E_ARG if it would be read back as a different rule, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out);
+enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out);
 
 /* Returns the commitment to put into a lift. Every takedown must name one, and this one matches no
  * document. */

@@ -26,22 +26,21 @@ uint32_t fc_arrival_tag_current(const struct fc_replica *replica);
 
 /* Stores the current tag, unless that has been done, as the tag of the arrivals from `index` on.
  * Needs the write transaction. Returns FC_E_NOMEM or a store error. */
-FC_MUST_USE enum fc_err fc_arrival_tag_store(struct fc_replica *replica, uint64_t index);
+enum fc_err fc_arrival_tag_store(struct fc_replica *replica, uint64_t index);
 
 /* Gets the tag of the arrival at `index`. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_arrival_tag_at(struct fc_replica *replica, uint64_t index,
-                                          uint32_t *tag);
+enum fc_err fc_arrival_tag_at(struct fc_replica *replica, uint64_t index, uint32_t *tag);
 
 /* Gets the epoch combined with the tag at `index`, for positions whose format has no space for a
  * tag. With the tag 0 it is the plain epoch. Releases up to 0.5 take any other for the epoch of
  * another log. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_arrival_tagged_epoch(struct fc_replica *replica, uint64_t index,
-                                                uint64_t *tagged_epoch);
+enum fc_err fc_arrival_tagged_epoch(struct fc_replica *replica, uint64_t index,
+                                    uint64_t *tagged_epoch);
 
 /* Checks a position with such an epoch. A plain epoch is accepted for every index in the log.
  * Returns FC_E_UNKNOWN if the position is in another log, FC_E_STALE if it was lost in a rollback
  * or its tag was dropped, or a store error. */
-FC_MUST_USE enum fc_err fc_arrival_position_check(struct fc_replica *replica, uint64_t tagged_epoch,
-                                                  uint64_t index);
+enum fc_err fc_arrival_position_check(struct fc_replica *replica, uint64_t tagged_epoch,
+                                      uint64_t index);
 
 #endif

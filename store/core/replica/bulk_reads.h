@@ -15,13 +15,12 @@ typedef enum fc_err fc_head_visitor(void *ctx, const struct fc_held_head *head);
 /* Calls `each` with the current head of every feed that is not damaged. It is faster than
  * fc_replica_feeds, because a node keeps these heads in memory. `each` may read feeds, but must
  * neither change the replica nor ask for its digest. */
-FC_MUST_USE enum fc_err fc_replica_heads_each(struct fc_replica *replica, fc_head_visitor *each,
-                                              void *ctx);
+enum fc_err fc_replica_heads_each(struct fc_replica *replica, fc_head_visitor *each, void *ctx);
 
 /* Like fc_replica_arrivals, calls `each` for the records that were accepted after position `after`
  * of the arrival log. Only records whose bit (1 << type) is set in `types` are visited. */
-FC_MUST_USE enum fc_err fc_replica_arrivals_of(
-    struct fc_replica *replica, uint32_t types, uint64_t after,
-    enum fc_err (*each)(void *ctx, const struct fc_arrival *arrival), void *ctx);
+enum fc_err fc_replica_arrivals_of(struct fc_replica *replica, uint32_t types, uint64_t after,
+                                   enum fc_err (*each)(void *ctx, const struct fc_arrival *arrival),
+                                   void *ctx);
 
 #endif

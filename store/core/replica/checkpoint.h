@@ -21,15 +21,15 @@ uint64_t fc_checkpoint_last_ms(const struct fc_ledger *ledger, const struct fc_k
 /* Appends the body of a checkpoint of this replica now, to be signed (FC_RECORD_CHECKPOINT) with
  * the feed key of the participant that operates the node. FC_E_UNKNOWN before the first charter;
  * store errors. */
-FC_MUST_USE enum fc_err fc_replica_checkpoint(struct fc_replica *replica,
-                                              const struct fc_hash *participant,
-                                              const struct fc_key *node_key, uint64_t now_ms,
-                                              struct fc_buf *body);
+enum fc_err fc_replica_checkpoint(struct fc_replica *replica,
+                                  const struct fc_hash *participant,
+                                  const struct fc_key *node_key, uint64_t now_ms,
+                                  struct fc_buf *body);
 /* Appends a checkpoint as an item of a proof's list: with its signer's certificate, and the paths
  * that carry that to the charter in force. FC_E_UNKNOWN: records for those are not held. */
-FC_MUST_USE enum fc_err fc_proof_write_checkpoint(const struct fc_ledger *ledger,
-                                                  const struct fc_record *checkpoint,
-                                                  const struct fc_held *certificate,
-                                                  struct fc_buf *out);
+enum fc_err fc_proof_write_checkpoint(const struct fc_ledger *ledger,
+                                      const struct fc_record *checkpoint,
+                                      const struct fc_held *certificate,
+                                      struct fc_buf *out);
 
 #endif

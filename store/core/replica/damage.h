@@ -34,8 +34,7 @@ bool fc_damage_is_in_frame(struct fc_replica *replica, const struct fc_entry *en
 /* Checks the document, and lists it if it is damaged. Returns FC_OK if it is listed now,
  * FC_E_KNOWN if it was already, FC_E_MISSING if it is sound or gone, FC_E_BOUND if the list is
  * full, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_damaged_documents_add(struct fc_replica *replica,
-                                                 const struct fc_entry_id *id);
+enum fc_err fc_damaged_documents_add(struct fc_replica *replica, const struct fc_entry_id *id);
 size_t fc_damaged_documents_count(const struct fc_replica *replica);
 struct fc_entry_id fc_damaged_documents_at(const struct fc_replica *replica, size_t index);
 
@@ -55,9 +54,7 @@ uint32_t fc_damaged_documents_wanted(struct fc_replica *replica, struct fc_want 
 /* Replaces the document of an entry that is present. Needs the write transaction. Returns
  * FC_E_KNOWN unless it is listed, FC_E_WITHHELD, FC_E_SIGNATURE if the copy does not match the
  * commitment, or the store's errors. */
-FC_MUST_USE enum fc_err fc_damaged_documents_replace(struct fc_replica *replica,
-                                                     const struct fc_feed *feed,
-                                                     struct fc_entry entry,
-                                                     const struct fc_content *copy);
+enum fc_err fc_damaged_documents_replace(struct fc_replica *replica, const struct fc_feed *feed,
+                                         struct fc_entry entry, const struct fc_content *copy);
 
 #endif

@@ -8,12 +8,10 @@
 
 /* Notes the gap, if any, that this waiting record shows. Needs the write transaction, and returns
  * the store's errors. */
-FC_MUST_USE enum fc_err fc_gap_notes_add(struct fc_replica *replica,
-                                         const struct fc_record *record);
+enum fc_err fc_gap_notes_add(struct fc_replica *replica, const struct fc_record *record);
 
 /* Calls `each` for the gaps that are still open. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_gap_notes_each(struct fc_replica *replica,
-                                          void (*each)(void *ctx, const struct fc_ledger_gap *gap),
-                                          void *ctx);
+enum fc_err fc_gap_notes_each(struct fc_replica *replica,
+                              void (*each)(void *ctx, const struct fc_ledger_gap *gap), void *ctx);
 
 #endif

@@ -23,18 +23,16 @@ bool fc_replica_is_large(struct fc_replica *replica, const struct fc_hash *parti
 
 /* Finds the version after `since`, or the feed's first if `since` is 0. Returns FC_E_MISSING if it
  * is not large, or if a peer might refuse its head although it accepts the latest. */
-FC_MUST_USE enum fc_err fc_large_version_find(struct fc_replica *replica,
-                                              const struct fc_hash *participant, fc_version since,
-                                              struct fc_large_version *out);
+enum fc_err fc_large_version_find(struct fc_replica *replica, const struct fc_hash *participant,
+                                  fc_version since, struct fc_large_version *out);
 
 /* Returns FC_E_STALE if the version is not intact. */
-FC_MUST_USE enum fc_err fc_large_version_check(struct fc_replica *replica,
-                                               const struct fc_large_version *large);
+enum fc_err fc_large_version_check(struct fc_replica *replica,
+                                   const struct fc_large_version *large);
 
 /* Appends the version's head. Returns FC_E_STALE if it is no longer stored. */
-FC_MUST_USE enum fc_err fc_large_version_head(struct fc_replica *replica,
-                                              const struct fc_large_version *large,
-                                              struct fc_buf *record);
+enum fc_err fc_large_version_head(struct fc_replica *replica, const struct fc_large_version *large,
+                                  struct fc_buf *record);
 
 struct fc_version_block {
     struct fc_buf items, frames; /* as from fc_replica_read_changes; the caller frees them */
@@ -45,10 +43,9 @@ struct fc_version_block {
 
 /* Reads the block that starts at `from`, which is all zero for the first. Positions mean the same
  * as for fc_replica_read_changes, so the caller can go on with that function after FC_E_STALE. */
-FC_MUST_USE enum fc_err fc_large_version_read(struct fc_replica *replica,
-                                              const struct fc_large_version *large,
-                                              const struct fc_resume *from, size_t bytes_max,
-                                              struct fc_version_block *block);
+enum fc_err fc_large_version_read(struct fc_replica *replica, const struct fc_large_version *large,
+                                  const struct fc_resume *from, size_t bytes_max,
+                                  struct fc_version_block *block);
 
 /* Goes up whenever documents are withdrawn without a new head, as by a takedown, a block or the
  * removal of a feed. Whoever keeps copies of documents must then discard them. */

@@ -56,19 +56,19 @@ enum {
 /* The generation a load is compared with and applied to; 0 when the held feed is gone. */
 uint32_t fc_load_generation(const struct fc_load *load);
 /* FC_E_BOUND past FC_LOAD_GATHER_BYTES_MAX. */
-FC_MUST_USE enum fc_err fc_load_gather(struct fc_load *load, const struct fc_item *item,
-                                       struct fc_span frame);
+enum fc_err fc_load_gather(struct fc_load *load, const struct fc_item *item,
+                           struct fc_span frame);
 /* Sets what a content that came along commits to. FC_E_SIGNATURE when its size is another. */
-FC_MUST_USE enum fc_err fc_load_commit(struct fc_replica *replica, struct fc_item *item,
-                                       struct fc_span frame);
+enum fc_err fc_load_commit(struct fc_replica *replica, struct fc_item *item,
+                           struct fc_span frame);
 void fc_load_forget_gathered(struct fc_load *load);
 /* Appends the operations of `head` and returns true, if they can be derived from what was received.
  * `feed` is the row that the load is about to be applied to (load_ops.c). */
 bool fc_load_rebuild_ops(const struct fc_load *load, const struct fc_feed *feed,
                          const struct fc_head *head, struct fc_buf *out);
 /* Under an undo mark: applies what was gathered to `row`, checks the root and holds the head. */
-FC_MUST_USE enum fc_err fc_load_apply(struct fc_load *load, struct fc_replica_row *row,
-                                      const struct fc_record *record, const struct fc_head *head,
-                                      uint64_t now_ms);
+enum fc_err fc_load_apply(struct fc_load *load, struct fc_replica_row *row,
+                          const struct fc_record *record, const struct fc_head *head,
+                          uint64_t now_ms);
 
 #endif

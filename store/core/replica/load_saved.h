@@ -25,8 +25,7 @@ void fc_load_save(struct fc_load *load, fc_version since);
 
 /* Hands the largest restored load to the caller, who finishes or aborts it. Returns FC_E_MISSING if
  * none is left. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_load_take_restored(struct fc_replica *replica,
-                                              struct fc_restored_load *out);
+enum fc_err fc_load_take_restored(struct fc_replica *replica, struct fc_restored_load *out);
 
 /* Aborts the restored loads that nobody has taken. */
 void fc_load_drop_restored(struct fc_replica *replica);
@@ -36,9 +35,9 @@ uint64_t fc_load_staged_entries(const struct fc_replica *replica,
                                 const struct fc_hash *participant);
 
 /* The replica calls this when it is opened. */
-FC_MUST_USE enum fc_err fc_load_restore_all(struct fc_replica *replica);
+enum fc_err fc_load_restore_all(struct fc_replica *replica);
 
 /* The replica calls this before each commit. */
-FC_MUST_USE enum fc_err fc_load_write_saved(struct fc_replica *replica);
+enum fc_err fc_load_write_saved(struct fc_replica *replica);
 
 #endif

@@ -12,8 +12,8 @@ struct fc_missing_key {
 struct fc_missing_key fc_missing_key(uint32_t generation, const struct fc_hash *key_hash);
 
 /* Records that the entry's content is missing. The caller updates the row's count. */
-FC_MUST_USE enum fc_err fc_missing_put(struct fc_txn *txn, const struct fc_replica_row *row,
-                                       const struct fc_entry *entry);
+enum fc_err fc_missing_put(struct fc_txn *txn, const struct fc_replica_row *row,
+                           const struct fc_entry *entry);
 
 /* A key of variable length: a letter for the kind of row, and one or two hashes. */
 struct fc_local_key {

@@ -6,10 +6,11 @@
 #include "store/core/replica/replica.h"
 
 /* Visits each with its reason, until `visit` fails. Returns that error, or the store's. */
-FC_MUST_USE enum fc_err fc_replica_local_takedowns_each(
-    struct fc_replica *replica,
-    enum fc_err (*visit)(const void *ctx, const struct fc_entry_id *entry, struct fc_span reason),
-    const void *ctx);
+enum fc_err fc_replica_local_takedowns_each(struct fc_replica *replica,
+                                            enum fc_err (*visit)(const void *ctx,
+                                                                 const struct fc_entry_id *entry,
+                                                                 struct fc_span reason),
+                                            const void *ctx);
 
 /* Needs the write transaction. */
 bool fc_replica_has_local_takedown(struct fc_replica *replica, const struct fc_entry_id *entry);

@@ -26,30 +26,30 @@ struct fc_news {
 /* Entries as they are now, in order of (arrival, version, H(key)); each once. Spans are valid
  * during the callback; a non-zero return stops and is returned. Entries that were deleted are not
  * among them, nor feeds that are damaged. */
-FC_MUST_USE enum fc_err fc_replica_news(struct fc_replica *replica,
-                                        const struct fc_news_mark *after,
-                                        enum fc_err (*each)(void *ctx, const struct fc_news *news),
-                                        void *ctx);
+enum fc_err fc_replica_news(struct fc_replica *replica,
+                            const struct fc_news_mark *after,
+                            enum fc_err (*each)(void *ctx, const struct fc_news *news),
+                            void *ctx);
 /* When an entry's version of a feed came. FC_E_MISSING: no arrival is known that brought it. */
-FC_MUST_USE enum fc_err fc_replica_news_arrival(struct fc_replica *replica,
-                                                const struct fc_hash *participant,
-                                                fc_version version, struct fc_news *out);
+enum fc_err fc_replica_news_arrival(struct fc_replica *replica,
+                                    const struct fc_hash *participant,
+                                    fc_version version, struct fc_news *out);
 /* The kept arrivals of one feed, oldest first: the head's version, and the arrival without an
  * entry. A non-zero return stops and is returned. */
-FC_MUST_USE enum fc_err fc_replica_news_steps(
+enum fc_err fc_replica_news_steps(
     struct fc_replica *replica, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, fc_version version, const struct fc_news *step), void *ctx);
 
 /* Arrivals above `after` in order, as fc_replica_arrivals has them, and between them each earlier
  * head that is still kept, at the place where it came. `ops` with NULL data: no head, or they are
  * not held. Spans are valid during the callback; a non-zero return stops and is returned. */
-FC_MUST_USE enum fc_err fc_replica_arrivals_every(
+enum fc_err fc_replica_arrivals_every(
     struct fc_replica *replica, uint64_t after,
     enum fc_err (*each)(void *ctx, const struct fc_arrival *arrival, struct fc_span ops),
     void *ctx);
 
 /* Entries of one feed in order of (version, H(key)), after that one. */
-FC_MUST_USE enum fc_err fc_replica_since(
+enum fc_err fc_replica_since(
     struct fc_replica *replica, const struct fc_hash *participant, fc_version version,
     const struct fc_hash *key_hash, enum fc_err (*each)(void *ctx, const struct fc_entry *entry),
     void *ctx);

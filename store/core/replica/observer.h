@@ -80,6 +80,6 @@ struct fc_replica_observer {
  * key "I", or that key with the byte 0x80 before it, and this function deletes both. A replica that
  * is opened without an observer calls it in its first commit, because nothing maintains the rows
  * from then on. */
-FC_MUST_USE enum fc_err fc_observer_invalidate(struct fc_txn *txn);
+enum fc_err fc_observer_invalidate(struct fc_txn *txn);
 
 #endif

@@ -26,12 +26,12 @@ static inline bool fc_removals_none(const struct fc_removals *removals)
 }
 
 /* Reads the row when the replica is opened. */
-FC_MUST_USE enum fc_err fc_removals_load(struct fc_replica *replica);
+enum fc_err fc_removals_load(struct fc_replica *replica);
 
 /* Updates or deletes the row. Call it in the write transaction, before each commit. */
-FC_MUST_USE enum fc_err fc_removals_write(struct fc_replica *replica);
+enum fc_err fc_removals_write(struct fc_replica *replica);
 
 /* Writes the row in the write transaction. Set `marked` and `scrubbed` once that is committed. */
-FC_MUST_USE enum fc_err fc_removals_mark(struct fc_replica *replica);
+enum fc_err fc_removals_mark(struct fc_replica *replica);
 
 #endif

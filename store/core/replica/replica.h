@@ -34,8 +34,8 @@ struct fc_replica_config {
 };
 /* FC_E_MISSING: the store is empty and create is not set. FC_E_FEDERATION, FC_E_VERSION,
  * FC_E_CORRUPT, FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_replica_open(const struct fc_replica_config *config,
-                                        struct fc_replica **replica);
+enum fc_err fc_replica_open(const struct fc_replica_config *config,
+                            struct fc_replica **replica);
 void fc_replica_close(struct fc_replica *replica); /* NULL is fine; aborts an open transaction */
 
 struct fc_hash fc_replica_federation(const struct fc_replica *replica);
@@ -46,10 +46,10 @@ struct fc_cache_budget *fc_replica_budget(const struct fc_replica *replica); /* 
 void fc_replica_set_operator(struct fc_replica *replica, const struct fc_hash *operator_id);
 
 /* For blocks and contents; made when first needed. */
-FC_MUST_USE enum fc_err fc_replica_codec(struct fc_replica *replica, struct fc_codec **codec);
+enum fc_err fc_replica_codec(struct fc_replica *replica, struct fc_codec **codec);
 
-FC_MUST_USE enum fc_err fc_replica_begin(struct fc_replica *replica);
-FC_MUST_USE enum fc_err fc_replica_commit(struct fc_replica *replica);
+enum fc_err fc_replica_begin(struct fc_replica *replica);
+enum fc_err fc_replica_commit(struct fc_replica *replica);
 void fc_replica_abort(struct fc_replica *replica);
 bool fc_replica_writing(const struct fc_replica *replica);
 
@@ -58,24 +58,24 @@ bool fc_replica_writing(const struct fc_replica *replica);
 /* [w] Takes in any record but heads and applications: ledger, table, arrival log; drops what it
  * displaces; a removal drops the feed's entries, a takedown its content. Signatures that do nothing
  * for it are left out (fc_ledger_trim_signatures). Errors of fc_ledger_add. */
-FC_MUST_USE enum fc_err fc_replica_add_record(struct fc_replica *replica, struct fc_span record);
+enum fc_err fc_replica_add_record(struct fc_replica *replica, struct fc_span record);
 /* [w] Settles a charter and all before it here; see fc_ledger_pin. */
-FC_MUST_USE enum fc_err fc_replica_pin(struct fc_replica *replica, const struct fc_hash *charter);
+enum fc_err fc_replica_pin(struct fc_replica *replica, const struct fc_hash *charter);
 /* [w] The same now or as soon as the charter arrives, but without taking back another pin:
  * FC_E_EXCLUDED. fc_replica_pin ends the wait. */
-FC_MUST_USE enum fc_err fc_replica_pin_when_held(struct fc_replica *replica,
-                                                 const struct fc_hash *charter);
+enum fc_err fc_replica_pin_when_held(struct fc_replica *replica,
+                                     const struct fc_hash *charter);
 /* Whether such a charter, or the carry list of a pinned one, has not arrived. Until it has, the
  * governors in force may be retired ones. Not for a reader's replica. */
 bool fc_replica_lacks_pinned_charter(const struct fc_replica *replica);
 /* [w] Looks at every feed by the ledger again, as the records that concern it do when they come: an
  * earlier release may have judged otherwise. */
-FC_MUST_USE enum fc_err fc_replica_settle(struct fc_replica *replica);
+enum fc_err fc_replica_settle(struct fc_replica *replica);
 /* [w] A takedown on this node alone; `on` false lifts it (the content is missing until pulled). */
-FC_MUST_USE enum fc_err fc_replica_takedown_local(struct fc_replica *replica,
-                                                  const struct fc_hash *participant,
-                                                  const struct fc_hash *key_hash,
-                                                  struct fc_span reason, bool on);
+enum fc_err fc_replica_takedown_local(struct fc_replica *replica,
+                                      const struct fc_hash *participant,
+                                      const struct fc_hash *key_hash,
+                                      struct fc_span reason, bool on);
 
 /* -- feeds ------------------------------------------------------------------------------------ */
 
@@ -93,50 +93,50 @@ struct fc_feed {
     bool damaged;            /* its entries are not what the head says; see fc_replica_verify */
     bool aside;              /* its head was taken back; see fc_replica_feed_kept */
 };
-FC_MUST_USE enum fc_err fc_replica_feed(struct fc_replica *replica,
-                                        const struct fc_hash *participant, struct fc_feed *out);
+enum fc_err fc_replica_feed(struct fc_replica *replica,
+                            const struct fc_hash *participant, struct fc_feed *out);
 /* The same, also of a feed that is set aside: who comes new is refused the head that is held
  * (store/core/ledger/frozen.h), so nobody sees it. Its rows stay: the next head mostly stands on
  * them, and governors may let it count again. */
-FC_MUST_USE enum fc_err fc_replica_feed_kept(struct fc_replica *replica,
-                                             const struct fc_hash *participant,
-                                             struct fc_feed *out);
+enum fc_err fc_replica_feed_kept(struct fc_replica *replica,
+                                 const struct fc_hash *participant,
+                                 struct fc_feed *out);
 /* Calls back for each feed that is not set aside, in order of participant; a non-zero return stops
  * and is returned. */
-FC_MUST_USE enum fc_err fc_replica_feeds(struct fc_replica *replica,
-                                         enum fc_err (*each)(void *ctx, const struct fc_feed *feed),
-                                         void *ctx);
+enum fc_err fc_replica_feeds(struct fc_replica *replica,
+                             enum fc_err (*each)(void *ctx, const struct fc_feed *feed),
+                             void *ctx);
 /* Hash over (participant, version, head hash) of all held heads, ascending: equal digests mean
  * equal catalogues. Also counts. Feeds that are damaged or set aside are left out. */
 struct fc_digest {
     struct fc_hash hash;
     uint64_t feeds, entries, bytes;
 };
-FC_MUST_USE enum fc_err fc_replica_digest(struct fc_replica *replica, struct fc_digest *out);
+enum fc_err fc_replica_digest(struct fc_replica *replica, struct fc_digest *out);
 /* For two replicas that share and hold the same feeds: spares the first reading them. */
 void fc_replica_copy_digest(struct fc_replica *replica, const struct fc_replica *twin);
 /* Contents that are still wanted, of all feeds that are not set aside. Kept up as feeds change. */
-FC_MUST_USE enum fc_err fc_replica_missing(struct fc_replica *replica, uint64_t *count);
+enum fc_err fc_replica_missing(struct fc_replica *replica, uint64_t *count);
 /* The latest time in their heads, or 0. */
-FC_MUST_USE enum fc_err fc_replica_newest(struct fc_replica *replica, uint64_t *time_ms);
+enum fc_err fc_replica_newest(struct fc_replica *replica, uint64_t *time_ms);
 
 /* A held head and its ops, newest first, from `below` (exclusive; 0: from the newest). Spans are
  * valid during the callback. Only the last FC_HEADS_KEPT are kept. */
-FC_MUST_USE enum fc_err fc_replica_history(
+enum fc_err fc_replica_history(
     struct fc_replica *replica, const struct fc_hash *participant, fc_version below,
     enum fc_err (*each)(void *ctx, struct fc_span head_record, struct fc_span ops), void *ctx);
 /* Copies of the held head's record and, if `ops` is not NULL, its ops (empty when the head came by
  * catch-up and its ops are not held: *has_ops). Appended. FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_replica_head(struct fc_replica *replica,
-                                        const struct fc_hash *participant, struct fc_buf *record,
-                                        struct fc_buf *ops, bool *has_ops);
+enum fc_err fc_replica_head(struct fc_replica *replica,
+                            const struct fc_hash *participant, struct fc_buf *record,
+                            struct fc_buf *ops, bool *has_ops);
 
 /* The highest head of a feed that was held here and is kept: after a freeze that is over, the held
  * one may be older. The participant's next head follows it. Heads above the standing incarnation
  * are passed over, unless the held one is among them. FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_replica_highest_head(struct fc_replica *replica,
-                                                const struct fc_hash *participant,
-                                                fc_version *version, struct fc_hash *hash);
+enum fc_err fc_replica_highest_head(struct fc_replica *replica,
+                                    const struct fc_hash *participant,
+                                    fc_version *version, struct fc_hash *hash);
 
 /* How a head relates to what is held. `*key` is the key its signature must verify under.
  *   FC_OK           the next head: its delta applies
@@ -147,28 +147,28 @@ FC_MUST_USE enum fc_err fc_replica_highest_head(struct fc_replica *replica,
  *   FC_E_FUTURE     dated more than FC_SKEW_MS ahead of now_ms: keep it and come again
  *   FC_E_CONTESTED  forks from what is held; pass it to fc_replica_contest
  *   and the errors of fc_ledger_judge */
-FC_MUST_USE enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record *record,
-                                         const struct fc_head *head, uint64_t now_ms,
-                                         struct fc_key *key);
+enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record *record,
+                             const struct fc_head *head, uint64_t now_ms,
+                             struct fc_key *key);
 /* [w] A head, its signature checked, that forks from a held one: makes and adds evidence. FC_E_ARG
  * when it does not fork. */
-FC_MUST_USE enum fc_err fc_replica_contest(struct fc_replica *replica,
-                                           const struct fc_record *record);
+enum fc_err fc_replica_contest(struct fc_replica *replica,
+                               const struct fc_record *record);
 /* [w] Applies a delta for which fc_replica_judge said FC_OK and whose signature was checked: all of
  * it, or nothing. Contents may be partial: what is not given is missing; what does not match its
  * commitment is ignored and counted in *bad. FC_E_ROOT, FC_E_QUOTA, FC_E_FORMAT (an op on a key
  * that is not there), and store errors. */
-FC_MUST_USE enum fc_err fc_replica_apply(struct fc_replica *replica, const struct fc_delta *delta,
-                                         const struct fc_content *contents, uint32_t count,
-                                         uint64_t now_ms, uint32_t *bad);
+enum fc_err fc_replica_apply(struct fc_replica *replica, const struct fc_delta *delta,
+                             const struct fc_content *contents, uint32_t count,
+                             uint64_t now_ms, uint32_t *bad);
 
 /* [w] The same for a delta that opens an incarnation on the very entries held here, of which
  * fc_replica_judge says FC_E_GAP: its signature was checked. FC_E_ROOT when it was made on other
  * entries, FC_E_GAP when it opens none, and the errors of fc_ledger_judge. */
-FC_MUST_USE enum fc_err fc_replica_apply_opening(struct fc_replica *replica,
-                                                 const struct fc_delta *delta,
-                                                 const struct fc_content *contents, uint32_t count,
-                                                 uint64_t now_ms, uint32_t *bad);
+enum fc_err fc_replica_apply_opening(struct fc_replica *replica,
+                                     const struct fc_delta *delta,
+                                     const struct fc_content *contents, uint32_t count,
+                                     uint64_t now_ms, uint32_t *bad);
 
 /* [w] Makes the next delta of a feed from `ops` and plain contents (fc_content with compressed
  * false and no salt: salts are drawn here and commitments and sizes filled into the ops), applies
@@ -201,33 +201,33 @@ struct fc_author {
     enum fc_err (*sign)(void *ctx, struct fc_span head_body, struct fc_span delta_ops,
                         const struct fc_content *contents, uint32_t count, struct fc_buf *record);
 };
-FC_MUST_USE enum fc_err fc_replica_author(struct fc_replica *replica,
-                                          const struct fc_author *author, fc_version *version);
+enum fc_err fc_replica_author(struct fc_replica *replica,
+                              const struct fc_author *author, fc_version *version);
 
 /* [w] Forgets a feed with its entries and heads, so that it is fetched from peers as if new. */
-FC_MUST_USE enum fc_err fc_replica_feed_remove(struct fc_replica *replica,
-                                               const struct fc_hash *participant);
+enum fc_err fc_replica_feed_remove(struct fc_replica *replica,
+                                   const struct fc_hash *participant);
 
 /* -- entries ---------------------------------------------------------------------------------- */
 
 /* Spans of `out` are copied into `hold`, which the caller clears and frees. FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_replica_entry(struct fc_replica *replica,
-                                         const struct fc_hash *participant,
-                                         const struct fc_hash *key_hash, struct fc_buf *hold,
-                                         struct fc_entry *out);
+enum fc_err fc_replica_entry(struct fc_replica *replica,
+                             const struct fc_hash *participant,
+                             const struct fc_hash *key_hash, struct fc_buf *hold,
+                             struct fc_entry *out);
 /* Entries of one feed in order of H(key), from `after` (exclusive, NULL: from the first), as people
  * see them: without parts of others (store/core/record/part.h), and without restricted offers,
  * groups and reading keys (store/core/record/restricted.h). */
-FC_MUST_USE enum fc_err fc_replica_entries(
+enum fc_err fc_replica_entries(
     struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
 /* The same with all of those. Lists for operators use store/derived/strays/listing.h. */
-FC_MUST_USE enum fc_err fc_replica_entries_all(
+enum fc_err fc_replica_entries_all(
     struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
 /* The entries of one key in all feeds, in order of participant, hidden ones too. Spans are valid
  * during the callback; what it returns other than FC_OK stops and is returned. */
-FC_MUST_USE enum fc_err fc_replica_holders(
+enum fc_err fc_replica_holders(
     struct fc_replica *replica, const struct fc_hash *key_hash,
     enum fc_err (*each)(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry),
     void *ctx);
@@ -235,47 +235,47 @@ FC_MUST_USE enum fc_err fc_replica_holders(
 bool fc_replica_hidden(const struct fc_replica *replica, const struct fc_hash *participant,
                        fc_version version);
 /* Appends the plain content. FC_E_MISSING, FC_E_WITHHELD, FC_E_CORRUPT. */
-FC_MUST_USE enum fc_err fc_replica_content(struct fc_replica *replica,
-                                           const struct fc_hash *participant,
-                                           const struct fc_hash *key_hash, struct fc_buf *out);
+enum fc_err fc_replica_content(struct fc_replica *replica,
+                               const struct fc_hash *participant,
+                               const struct fc_hash *key_hash, struct fc_buf *out);
 /* Whether there are takedowns at all, of governors or of this node. */
 bool fc_replica_withholds(const struct fc_replica *replica);
 /* Why a content is withheld: appends the reason given. `*record` gets the takedown's hash; zero: it
  * is this node's own. FC_E_MISSING: nothing withholds it, or only what is left of a lifted block
  * (lifted_block.h). */
-FC_MUST_USE enum fc_err fc_replica_takedown_reason(struct fc_replica *replica,
-                                                   const struct fc_hash *participant,
-                                                   const struct fc_entry *entry,
-                                                   struct fc_buf *reason, struct fc_hash *record);
+enum fc_err fc_replica_takedown_reason(struct fc_replica *replica,
+                                       const struct fc_hash *participant,
+                                       const struct fc_entry *entry,
+                                       struct fc_buf *reason, struct fc_hash *record);
 /* Calls back for each withheld entry that a takedown names, of governors or of this node; once per
  * takedown. The callback may write; a return other than FC_OK stops and is returned. */
-FC_MUST_USE enum fc_err fc_replica_taken_down(
+enum fc_err fc_replica_taken_down(
     struct fc_replica *replica,
     enum fc_err (*each)(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry),
     void *ctx);
 /* A content as kept, to hand on; the frame is appended to `hold`. */
-FC_MUST_USE enum fc_err fc_replica_content_frame(struct fc_replica *replica,
-                                                 const struct fc_hash *participant,
-                                                 const struct fc_hash *key_hash,
-                                                 struct fc_buf *hold, struct fc_content *out);
+enum fc_err fc_replica_content_frame(struct fc_replica *replica,
+                                     const struct fc_hash *participant,
+                                     const struct fc_hash *key_hash,
+                                     struct fc_buf *hold, struct fc_content *out);
 /* [w] A content that was missing, or is damaged (damage.h). FC_E_KNOWN; FC_E_MISSING no such entry; FC_E_SIGNATURE when it
  * does not match the commitment; FC_E_WITHHELD. */
-FC_MUST_USE enum fc_err fc_replica_put_content(struct fc_replica *replica,
-                                               const struct fc_hash *participant,
-                                               const struct fc_content *content);
+enum fc_err fc_replica_put_content(struct fc_replica *replica,
+                                   const struct fc_hash *participant,
+                                   const struct fc_content *content);
 /* Up to `max` keys of entries whose content is missing or damaged, over all feeds from a roving place. */
 struct fc_want {
     struct fc_hash participant;
     struct fc_hash key_hash;
     uint64_t size;
 };
-FC_MUST_USE enum fc_err fc_replica_wanted(struct fc_replica *replica, struct fc_want *out,
-                                          uint32_t max, uint32_t *count);
+enum fc_err fc_replica_wanted(struct fc_replica *replica, struct fc_want *out,
+                              uint32_t max, uint32_t *count);
 
 /* Appends a proof of the state tree for H(key) against the held head. */
-FC_MUST_USE enum fc_err fc_replica_prove(struct fc_replica *replica,
-                                         const struct fc_hash *participant,
-                                         const struct fc_hash *key_hash, struct fc_buf *out);
+enum fc_err fc_replica_prove(struct fc_replica *replica,
+                             const struct fc_hash *participant,
+                             const struct fc_hash *key_hash, struct fc_buf *out);
 /* What users are told when fc_proof_write returns FC_E_UNKNOWN. */
 #define FC_PROOF_UNKNOWN_TEXT                                                                      \
     "the feed's latest version was signed under a certificate that the current charter does not "  \
@@ -284,9 +284,9 @@ FC_MUST_USE enum fc_err fc_replica_prove(struct fc_replica *replica,
 /* Appends a proof that stands alone (store/core/proof/proof.h) for `key` in `participant`'s feed:
  * inclusion with the content if it is here, or absence. FC_E_MISSING: no such feed. FC_E_UNKNOWN:
  * records that vouch for it are not held. FC_E_BOUND: more charters than a proof may have. */
-FC_MUST_USE enum fc_err fc_proof_write(struct fc_replica *replica,
-                                       const struct fc_hash *participant, struct fc_span key,
-                                       struct fc_buf *out);
+enum fc_err fc_proof_write(struct fc_replica *replica,
+                           const struct fc_hash *participant, struct fc_span key,
+                           struct fc_buf *out);
 
 /* -- arrival log ------------------------------------------------------------------------------ */
 
@@ -304,12 +304,12 @@ struct fc_arrival {
     struct fc_span record;  /* the record's bytes, valid during the callback */
 };
 /* Arrivals above `after` in order. A subject appears once, at its latest arrival. */
-FC_MUST_USE enum fc_err fc_replica_arrivals(struct fc_replica *replica, uint64_t after,
-                                            enum fc_err (*each)(void *ctx,
-                                                                const struct fc_arrival *arrival),
-                                            void *ctx);
+enum fc_err fc_replica_arrivals(struct fc_replica *replica, uint64_t after,
+                                enum fc_err (*each)(void *ctx,
+                                                    const struct fc_arrival *arrival),
+                                void *ctx);
 /* [w] A new epoch: after restore and repair. */
-FC_MUST_USE enum fc_err fc_replica_new_epoch(struct fc_replica *replica);
+enum fc_err fc_replica_new_epoch(struct fc_replica *replica);
 
 /* -- catch-up: sending side ------------------------------------------------------------------- */
 
@@ -323,29 +323,29 @@ struct fc_resume {
     struct fc_hash key_hash;
     bool deletes; /* the entries are through */
 };
-FC_MUST_USE enum fc_err fc_replica_read_changes(struct fc_replica *replica,
-                                                const struct fc_hash *participant, fc_version since,
-                                                struct fc_resume *at, size_t bytes_max,
-                                                struct fc_buf *items, struct fc_buf *frames,
-                                                bool *done);
+enum fc_err fc_replica_read_changes(struct fc_replica *replica,
+                                    const struct fc_hash *participant, fc_version since,
+                                    struct fc_resume *at, size_t bytes_max,
+                                    struct fc_buf *items, struct fc_buf *frames,
+                                    bool *done);
 /* The same with the contents' frames as they are kept: more bytes, and less work on both sides. */
-FC_MUST_USE enum fc_err fc_replica_read_packed(struct fc_replica *replica,
-                                               const struct fc_hash *participant, fc_version since,
-                                               struct fc_resume *at, size_t bytes_max,
-                                               struct fc_buf *items, struct fc_buf *frames,
-                                               bool *done);
+enum fc_err fc_replica_read_packed(struct fc_replica *replica,
+                                   const struct fc_hash *participant, fc_version since,
+                                   struct fc_resume *at, size_t bytes_max,
+                                   struct fc_buf *items, struct fc_buf *frames,
+                                   bool *done);
 /* How much the above would send: entries and the sum of their sizes; of changes no more than some
  * thousands are counted. */
-FC_MUST_USE enum fc_err fc_replica_count_changes(struct fc_replica *replica,
-                                                 const struct fc_hash *participant,
-                                                 fc_version since, uint64_t *entries,
-                                                 uint64_t *bytes);
+enum fc_err fc_replica_count_changes(struct fc_replica *replica,
+                                     const struct fc_hash *participant,
+                                     fc_version since, uint64_t *entries,
+                                     uint64_t *bytes);
 /* The subtree at a prefix, for a walk. Small ones (up to FC_BUCKET_MAX leaves) are sent as items;
  * larger ones as two levels of children, appended to `nodes`. */
-FC_MUST_USE enum fc_err fc_replica_read_walk(struct fc_replica *replica,
-                                             const struct fc_hash *participant,
-                                             const struct fc_prefix *prefix, struct fc_buf *nodes,
-                                             struct fc_buf *items, struct fc_buf *frames);
+enum fc_err fc_replica_read_walk(struct fc_replica *replica,
+                                 const struct fc_hash *participant,
+                                 const struct fc_prefix *prefix, struct fc_buf *nodes,
+                                 struct fc_buf *items, struct fc_buf *frames);
 
 /* -- catch-up: receiving side ----------------------------------------------------------------- */
 
@@ -357,29 +357,29 @@ FC_MUST_USE enum fc_err fc_replica_read_walk(struct fc_replica *replica,
 enum fc_load_mode { FC_LOAD_WHOLE, FC_LOAD_CHANGES, FC_LOAD_WALK };
 struct fc_load;
 /* [w] FC_E_AGAIN when the feed is being loaded already, FC_E_UNKNOWN without a certificate. */
-FC_MUST_USE enum fc_err fc_load_begin(struct fc_replica *replica, const struct fc_hash *participant,
-                                      enum fc_load_mode mode, struct fc_load **load);
+enum fc_err fc_load_begin(struct fc_replica *replica, const struct fc_hash *participant,
+                          enum fc_load_mode mode, struct fc_load **load);
 /* [w] Items and frames as fc_replica_read_changes or _read_walk wrote them. Contents that do not
  * match what was said of them are FC_E_SIGNATURE; FC_E_FORMAT, FC_E_BOUND (more than quotas allow,
  * or than may be gathered), FC_E_CLOSED (its rows went with a lost transaction), FC_E_ARG (a walk,
  * or a whole feed whose root was looked at already, takes no more of them), store errors. */
-FC_MUST_USE enum fc_err fc_load_add(struct fc_load *load, struct fc_span items,
-                                    struct fc_span frames);
+enum fc_err fc_load_add(struct fc_load *load, struct fc_span items,
+                        struct fc_span frames);
 /* Turns a whole load that is through into one of changes on top of it: the feed moved on meanwhile
  * and `since` is the version of the head at its first block. */
-FC_MUST_USE enum fc_err fc_load_follow(struct fc_load *load);
+enum fc_err fc_load_follow(struct fc_load *load);
 /* A walk's next question. Give it what a peer sent for a prefix; it compares with the held tree and
  * appends the prefixes to ask for. Nothing appended and nothing outstanding: finish. FC_E_ARG while
  * a whole feed is on its way. */
-FC_MUST_USE enum fc_err fc_load_walk(struct fc_load *load, const struct fc_prefix *prefix,
-                                     struct fc_span nodes, struct fc_span items,
-                                     struct fc_span frames, struct fc_prefix *next,
-                                     uint32_t next_max, uint32_t *next_count);
+enum fc_err fc_load_walk(struct fc_load *load, const struct fc_prefix *prefix,
+                         struct fc_span nodes, struct fc_span items,
+                         struct fc_span frames, struct fc_prefix *next,
+                         uint32_t next_max, uint32_t *next_count);
 /* [w] Checks the root against the head's and makes it the held state. FC_E_ROOT leaves the load
  * open (walk, or abort) with what was gathered forgotten; so do the errors of fc_replica_judge,
  * when the feed has moved on meanwhile. FC_OK ends it. */
-FC_MUST_USE enum fc_err fc_load_finish(struct fc_load *load, const struct fc_record *head,
-                                       uint64_t now_ms);
+enum fc_err fc_load_finish(struct fc_load *load, const struct fc_record *head,
+                           uint64_t now_ms);
 /* To finish several loads at once, so that their changes are analysed on all cores and each index
  * row is written once. */
 struct fc_load_end {
@@ -388,8 +388,8 @@ struct fc_load_end {
 };
 /* [w] As fc_load_finish for each of them, all or none. FC_E_AGAIN: none, because one of them cannot
  * be finished; they are unchanged, to be finished one by one. Other errors are the store's. */
-FC_MUST_USE enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count,
-                                                uint64_t now_ms);
+enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count,
+                                    uint64_t now_ms);
 /* Where a load stands: what to give fc_replica_read_changes on another peer to go on. */
 struct fc_resume fc_load_at(const struct fc_load *load);
 /* Nothing will be added for a while: it lets go of what memory it can. */
@@ -400,7 +400,7 @@ void fc_load_abort(struct fc_load *load); /* NULL is fine; its rows go with fc_r
 
 /* [w] Removes rows of dropped generations, about `rows_max` of them; *more when some are left. What
  * waits in the search index is merged, and as much of what was deleted leaves it. */
-FC_MUST_USE enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool *more);
+enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool *more);
 /* [w] Whether there are such rows, or that cannot be told. */
 bool fc_replica_has_dropped(struct fc_replica *replica);
 
@@ -428,11 +428,11 @@ struct fc_damage {
 struct fc_verify_progress {
     uint64_t done, total; /* entries */
 };
-FC_MUST_USE enum fc_err fc_replica_verify(struct fc_replica *replica, bool repair,
-                                          void (*found)(void *ctx, const struct fc_damage *damage),
-                                          void (*progress)(void *ctx,
-                                                           const struct fc_verify_progress *at),
-                                          void *ctx);
+enum fc_err fc_replica_verify(struct fc_replica *replica, bool repair,
+                              void (*found)(void *ctx, const struct fc_damage *damage),
+                              void (*progress)(void *ctx,
+                                               const struct fc_verify_progress *at),
+                              void *ctx);
 
 /* The number of the commit that a reader's replica stands at; 0: it is no reader's. */
 uint64_t fc_replica_commit_number(const struct fc_replica *replica);

@@ -129,8 +129,7 @@ struct fc_replica_read {
     bool own; /* it is temporary, and fc_replica_read_end closes it */
 };
 
-FC_MUST_USE enum fc_err fc_replica_read_begin(struct fc_replica *replica,
-                                              struct fc_replica_read *read);
+enum fc_err fc_replica_read_begin(struct fc_replica *replica, struct fc_replica_read *read);
 void fc_replica_read_end(struct fc_replica_read *read);
 
 /* Returns 32 pseudo-random bytes that never repeat in this store, and are unpredictable without the

@@ -22,10 +22,10 @@ struct fc_manifest {
 };
 
 /* Appends the manifest of `data`. Returns FC_E_BOUND above FC_SECTION_BYTES_MAX, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_manifest_write(struct fc_span data, struct fc_buf *out);
+enum fc_err fc_manifest_write(struct fc_span data, struct fc_buf *out);
 
 /* Returns FC_E_FORMAT or FC_E_BOUND if `bytes` is not a valid manifest. */
-FC_MUST_USE enum fc_err fc_manifest_parse(struct fc_span bytes, struct fc_manifest *out);
+enum fc_err fc_manifest_parse(struct fc_span bytes, struct fc_manifest *out);
 /* Returns the hash of the piece at `index`, which must be less than the manifest's `count`. */
 struct fc_hash fc_manifest_piece(const struct fc_manifest *manifest, uint32_t index);
 
@@ -48,7 +48,7 @@ typedef enum fc_err fc_piece_fetch(void *ctx, const struct fc_hash *hash, struct
 
 /* Appends the data whose manifest has this hash. Returns FC_E_SIGNATURE if a piece does not match
  * its hash, FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM, or an error of `fetch`. */
-FC_MUST_USE enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetch,
-                                        void *ctx, struct fc_buf *out);
+enum fc_err fc_section_join(const struct fc_hash *manifest, fc_piece_fetch *fetch, void *ctx,
+                            struct fc_buf *out);
 
 #endif

@@ -35,26 +35,26 @@ struct fc_activity_range {
 
 /* Calls `each` in time order for the ranges of a level inside `within`, or for all if that is NULL.
  * A non-zero result of `each` stops the iteration and is returned. */
-FC_MUST_USE enum fc_err fc_activity_ranges(
-    struct fc_replica *replica, enum fc_activity_level level,
-    const struct fc_activity_range *within,
-    enum fc_err (*each)(void *ctx, const struct fc_activity_range *range), void *ctx);
+enum fc_err fc_activity_ranges(struct fc_replica *replica, enum fc_activity_level level,
+                               const struct fc_activity_range *within,
+                               enum fc_err (*each)(void *ctx,
+                                                   const struct fc_activity_range *range),
+                               void *ctx);
 
 /* Finds the range of a level that starts at `from_ms`. Returns FC_E_MISSING if there is none, or it
  * has become empty. */
-FC_MUST_USE enum fc_err fc_activity_range_at(struct fc_replica *replica,
-                                             enum fc_activity_level level, uint64_t from_ms,
-                                             struct fc_activity_range *range);
+enum fc_err fc_activity_range_at(struct fc_replica *replica, enum fc_activity_level level,
+                                 uint64_t from_ms, struct fc_activity_range *range);
 
 /* Calls `each` for the activities of a range, in time order. Spans are valid during the
  * callback. */
-FC_MUST_USE enum fc_err fc_activity_each(
-    struct fc_replica *replica, const struct fc_activity_range *range,
-    enum fc_err (*each)(void *ctx, const struct fc_activity *activity), void *ctx);
+enum fc_err fc_activity_each(struct fc_replica *replica, const struct fc_activity_range *range,
+                             enum fc_err (*each)(void *ctx, const struct fc_activity *activity),
+                             void *ctx);
 
 /* How far back from `now_us` deletions are retained: a year, or less if there were too many to
  * keep. */
-FC_MUST_USE enum fc_err fc_activity_deletions_kept(struct fc_replica *replica, uint64_t now_us,
-                                                   uint64_t *seconds);
+enum fc_err fc_activity_deletions_kept(struct fc_replica *replica, uint64_t now_us,
+                                       uint64_t *seconds);
 
 #endif

@@ -17,13 +17,12 @@ struct fc_activity_end {
 };
 
 /* Reads the position at which the log ends. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *end);
+enum fc_err fc_activity_end(struct fc_replica *replica, struct fc_activity_end *end);
 
 /* Calls `each` for the activities after `after_us`, in order. Spans are valid during the callback,
  * and a non-zero result stops the iteration and is returned. */
-FC_MUST_USE enum fc_err fc_activity_tail(struct fc_replica *replica, uint64_t after_us,
-                                         enum fc_err (*each)(void *ctx,
-                                                             const struct fc_activity *activity),
-                                         void *ctx);
+enum fc_err fc_activity_tail(struct fc_replica *replica, uint64_t after_us,
+                             enum fc_err (*each)(void *ctx, const struct fc_activity *activity),
+                             void *ctx);
 
 #endif

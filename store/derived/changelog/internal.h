@@ -45,9 +45,9 @@ static inline struct fc_span fc_activity_key_span(const struct fc_activity_key *
 /* Copies a row to `storage` and unpacks it into `object`. The table `members` describes the
  * object's layout. Spans in the object point into the copy. Returns FC_E_MISSING if the row is
  * absent, or FC_E_CORRUPT if it is malformed. */
-FC_MUST_USE enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
-                                             const struct fc_member *members,
-                                             struct fc_buf *storage, void *object);
+enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
+                                 const struct fc_member *members, struct fc_buf *storage,
+                                 void *object);
 
 /* The persistent state of the log and its writer. The writer follows the arrival log, the replica's
  * numbered list of the records that it has accepted. That list starts again, with a new epoch,
@@ -80,14 +80,13 @@ struct fc_activity_log {
 };
 
 /* Packs `object` as `members` describes it, and stores it under `key`. */
-FC_MUST_USE enum fc_err fc_activity_row_write(struct fc_activity_log *log,
-                                              struct fc_activity_key key,
-                                              const struct fc_member *members, const void *object);
+enum fc_err fc_activity_row_write(struct fc_activity_log *log, struct fc_activity_key key,
+                                  const struct fc_member *members, const void *object);
 /* Reads the log's state. If there is no log yet, zeroes `*mark` and returns FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark);
+enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark);
 
 /* Stores the log's state, if it has changed. */
-FC_MUST_USE enum fc_err fc_activity_mark_write(struct fc_activity_log *log);
+enum fc_err fc_activity_mark_write(struct fc_activity_log *log);
 
 /* The last activity logged for a key. */
 struct fc_activity_last {
@@ -97,48 +96,46 @@ struct fc_activity_last {
 
 /* Reads a key's last activity, whose `key` points into `storage`. Fails like
  * fc_activity_row_read. */
-FC_MUST_USE enum fc_err fc_activity_last(struct fc_txn *txn, const struct fc_hash *key_hash,
-                                         struct fc_buf *storage, struct fc_activity_last *last);
+enum fc_err fc_activity_last(struct fc_txn *txn, const struct fc_hash *key_hash,
+                             struct fc_buf *storage, struct fc_activity_last *last);
 
 /* Like fc_activity_each, but within the caller's transaction. */
-FC_MUST_USE enum fc_err fc_activity_each_in_txn(
-    struct fc_txn *txn, const struct fc_activity_range *range,
-    enum fc_err (*each)(void *ctx, const struct fc_activity *activity), void *ctx);
+enum fc_err fc_activity_each_in_txn(struct fc_txn *txn, const struct fc_activity_range *range,
+                                    enum fc_err (*each)(void *ctx,
+                                                        const struct fc_activity *activity),
+                                    void *ctx);
 
 /* The timestamp for the next activity. */
 uint64_t fc_activity_next_us(const struct fc_activity_log *log);
 
 /* Logs `next` with a unique timestamp. It replaces `before`, the key's last activity, unless that
  * is NULL. */
-FC_MUST_USE enum fc_err fc_activity_append(struct fc_activity_log *log,
-                                           const struct fc_activity_last *next,
-                                           const struct fc_activity_last *before);
+enum fc_err fc_activity_append(struct fc_activity_log *log, const struct fc_activity_last *next,
+                               const struct fc_activity_last *before);
 
 /* Sets `last->shared` and stores it, without logging a new activity. */
-FC_MUST_USE enum fc_err fc_activity_set_shared(struct fc_activity_log *log,
-                                               struct fc_activity_last *last);
+enum fc_err fc_activity_set_shared(struct fc_activity_log *log, struct fc_activity_last *last);
 
 /* Expires at most `max` old deletions. */
-FC_MUST_USE enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max);
+enum fc_err fc_activity_expire(struct fc_activity_log *log, uint32_t max);
 
 /* Adds up to `max` activities to the index by participant. Sets *more if others remain, as in a log
  * that an older release wrote. */
-FC_MUST_USE enum fc_err fc_activity_index_by_participant(struct fc_activity_log *log, uint64_t max,
-                                                         bool *more);
+enum fc_err fc_activity_index_by_participant(struct fc_activity_log *log, uint64_t max, bool *more);
 
 /* Makes the next activity start a new part and a new volume. */
 void fc_activity_end_volume(struct fc_activity_log *log);
 
 /* Deletes the parts and volumes that no longer contain any activity. */
-FC_MUST_USE enum fc_err fc_activity_prune(struct fc_activity_log *log);
+enum fc_err fc_activity_prune(struct fc_activity_log *log);
 
 /* -- received.c -------------------------------------------------------------------------------- */
 
 /* Records the time of receipt for a batch of the governors' newly arrived records, and sets `*more`
  * if some remain. The caller keeps `*caught_up_us` between calls, and starts it at 0. The function
  * sets it to the current time whenever no record remains. */
-FC_MUST_USE enum fc_err fc_received_record_batch(struct fc_activity_log *log,
-                                                 uint64_t *caught_up_us, bool *more);
+enum fc_err fc_received_record_batch(struct fc_activity_log *log, uint64_t *caught_up_us,
+                                     bool *more);
 
 /* -- duplicates.c ------------------------------------------------------------------------------ */
 
@@ -150,37 +147,33 @@ FC_MUST_USE enum fc_err fc_received_record_batch(struct fc_activity_log *log,
  * participant's entry, or NULL if it is not visible. `existed` makes the function log a deletion
  * even if the duplicate was never logged, which is the case in a log that an older release
  * wrote. */
-FC_MUST_USE enum fc_err fc_duplicate_log_change(struct fc_activity_log *log,
-                                                const struct fc_activity *last,
-                                                const struct fc_hash *participant,
-                                                const struct fc_entry *shown, bool existed);
+enum fc_err fc_duplicate_log_change(struct fc_activity_log *log, const struct fc_activity *last,
+                                    const struct fc_hash *participant, const struct fc_entry *shown,
+                                    bool existed);
 
 /* Stores an activity in the log of duplicates, without changing its timestamp. For example, this
  * preserves a deletion that another participant's entry is about to replace in the main log. */
-FC_MUST_USE enum fc_err fc_duplicate_put(struct fc_activity_log *log,
-                                         const struct fc_activity *activity);
+enum fc_err fc_duplicate_put(struct fc_activity_log *log, const struct fc_activity *activity);
 
 /* Removes an entry from the log of duplicates, if it is there. */
-FC_MUST_USE enum fc_err fc_duplicate_forget(struct fc_activity_log *log,
-                                            const struct fc_activity *activity);
+enum fc_err fc_duplicate_forget(struct fc_activity_log *log, const struct fc_activity *activity);
 
 /* Records that the duplicate `successor` now represents a key instead of the entry `gone`. Adds the
  * deletion of `gone` to the log of duplicates, and removes `successor` from that log. */
-FC_MUST_USE enum fc_err fc_duplicate_promote(struct fc_activity_log *log,
-                                             const struct fc_activity *gone,
-                                             const struct fc_activity *successor);
+enum fc_err fc_duplicate_promote(struct fc_activity_log *log, const struct fc_activity *gone,
+                                 const struct fc_activity *successor);
 
 /* Advances `*participant`, which starts as zero, to the next one that has a row for the key.
  * Returns FC_E_MISSING at the end. */
-FC_MUST_USE enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,
-                                                 struct fc_hash *participant);
+enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,
+                                     struct fc_hash *participant);
 
 /* Reads the first activity after `after_us` from the log of duplicates. Its time is UINT64_MAX if
  * there is none, and its key points into `storage`. */
-FC_MUST_USE enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us,
-                                           struct fc_buf *storage, struct fc_activity *out);
+enum fc_err fc_duplicate_after(struct fc_txn *txn, uint64_t after_us, struct fc_buf *storage,
+                               struct fc_activity *out);
 
 /* Expires at most `max` activities of the log of duplicates that are more than a day old. */
-FC_MUST_USE enum fc_err fc_duplicate_expire(struct fc_activity_log *log, uint32_t max);
+enum fc_err fc_duplicate_expire(struct fc_activity_log *log, uint32_t max);
 
 #endif

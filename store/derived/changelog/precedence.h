@@ -34,15 +34,14 @@ struct fc_precedence_list {
 
 /* Adds the participants that have this key in `replica`. Returns FC_E_NOMEM or the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_precedence_list_add(struct fc_precedence_list *holders,
-                                               struct fc_replica *replica,
-                                               const struct fc_hash *key_hash);
+enum fc_err fc_precedence_list_add(struct fc_precedence_list *holders, struct fc_replica *replica,
+                                   const struct fc_hash *key_hash);
 
 /* Calls `each` for every participant that has an entry with this key, in order of precedence.
  * Returns FC_E_NOMEM, the store's errors, or the first error of `each`. */
-FC_MUST_USE enum fc_err fc_precedence_holders(
-    struct fc_replica *replica, const struct fc_hash *key_hash,
-    enum fc_err (*each)(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry),
-    void *ctx);
+enum fc_err fc_precedence_holders(struct fc_replica *replica, const struct fc_hash *key_hash,
+                                  enum fc_err (*each)(void *ctx, const struct fc_hash *participant,
+                                                      const struct fc_entry *entry),
+                                  void *ctx);
 
 #endif

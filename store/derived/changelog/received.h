@@ -16,7 +16,7 @@ bool fc_record_is_decision(enum fc_record_type type);
 
 /* Reads when a record was received. `*out` is all zero if that is not recorded. Returns the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_received_read(struct fc_replica *replica, const struct fc_hash *record,
-                                         struct fc_received *out);
+enum fc_err fc_received_read(struct fc_replica *replica, const struct fc_hash *record,
+                             struct fc_received *out);
 
 #endif

@@ -55,8 +55,8 @@ struct fc_changelog_position {
 
 /* Processes up to about `entries_max` entries, and sets `*more` if work remains. Needs the write
  * transaction. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_changelog_write_batch(struct fc_replica *replica,
-                                                 struct fc_changelog_position *position,
-                                                 uint64_t now_us, uint32_t entries_max, bool *more);
+enum fc_err fc_changelog_write_batch(struct fc_replica *replica,
+                                     struct fc_changelog_position *position, uint64_t now_us,
+                                     uint32_t entries_max, bool *more);
 
 #endif

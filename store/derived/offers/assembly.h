@@ -17,27 +17,23 @@
  *
  * On success the caller frees `out` with fc_document_finish. Returns FC_E_JSON if the content is
  * not a document, FC_E_NOMEM, or a store error. */
-FC_MUST_USE enum fc_err fc_assembly_describe(struct fc_offer_run *run, struct fc_offer_job *job,
-                                             const struct fc_stored_entry *stored,
-                                             struct fc_document *out);
+enum fc_err fc_assembly_describe(struct fc_offer_run *run, struct fc_offer_job *job,
+                                 const struct fc_stored_entry *stored, struct fc_document *out);
 
 /* Reads the credentials of the entry that an IRI resolves to in a feed. There are none if it does
  * not resolve. They live as long as the run. The lookup is recorded in `job`, unless that is
  * NULL. */
-FC_MUST_USE enum fc_err fc_assembly_linked_credentials(struct fc_offer_run *run,
-                                                       struct fc_offer_job *job,
-                                                       const struct fc_hash *participant,
-                                                       const char *iri,
-                                                       struct fc_signed_credentials *out);
+enum fc_err fc_assembly_linked_credentials(struct fc_offer_run *run, struct fc_offer_job *job,
+                                           const struct fc_hash *participant, const char *iri,
+                                           struct fc_signed_credentials *out);
 
 /* Returns what the entry's state means for its sizes, if it is a service. */
 enum fc_service_status fc_assembly_status_of(const struct fc_entry *entry);
 
 /* Reads the entry from which the sizes of the service `iri` inherit. FC_E_MISSING if there is none.
  */
-FC_MUST_USE enum fc_err fc_assembly_read_service(struct fc_offer_run *run,
-                                                 const struct fc_hash *participant, const char *iri,
-                                                 struct fc_arena *arena,
-                                                 struct fc_stored_entry *out);
+enum fc_err fc_assembly_read_service(struct fc_offer_run *run, const struct fc_hash *participant,
+                                     const char *iri, struct fc_arena *arena,
+                                     struct fc_stored_entry *out);
 
 #endif

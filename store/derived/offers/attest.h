@@ -32,23 +32,21 @@ struct fc_attester {
 /* Finds the offer's attestations, and packs them into `job->attestations`, and the claims that they
  * contradict into `job->withdrawn_claims`. Also records in
  * `job->watched` what they depend on, so that the job is repeated when any of that changes. */
-FC_MUST_USE enum fc_err fc_attest_offer(struct fc_attester *attester);
+enum fc_err fc_attest_offer(struct fc_attester *attester);
 
 /* Makes none of the job's attestations count, because it cannot watch all that they depend on. */
-FC_MUST_USE enum fc_err fc_attest_as_unknown(struct fc_offer_job *job, struct fc_arena *arena);
+enum fc_err fc_attest_as_unknown(struct fc_offer_job *job, struct fc_arena *arena);
 
 /* Appends to `out` the packed attestations that registers make about a participant itself. */
-FC_MUST_USE enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *holder,
-                                         struct fc_buf *out);
+enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *holder,
+                             struct fc_buf *out);
 
 /* These two functions check one label, or one row of a register. They add an attestation to
  * `attester->found`, with its `problem` set if it does not count. They add nothing if the evidence
  * turns out to be about another offer. */
-FC_MUST_USE enum fc_err fc_attest_label(struct fc_attester *attester,
-                                        const struct fc_evidence_row *evidence,
-                                        const struct fc_stored_entry *carrier);
-FC_MUST_USE enum fc_err fc_attest_register(struct fc_attester *attester,
-                                           const struct fc_evidence_row *evidence,
-                                           const struct fc_stored_entry *carrier);
+enum fc_err fc_attest_label(struct fc_attester *attester, const struct fc_evidence_row *evidence,
+                            const struct fc_stored_entry *carrier);
+enum fc_err fc_attest_register(struct fc_attester *attester, const struct fc_evidence_row *evidence,
+                               const struct fc_stored_entry *carrier);
 
 #endif

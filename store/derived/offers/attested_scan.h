@@ -20,8 +20,7 @@ struct fc_attested_item {
 
 /* Reads an offer's key, or "" for a participant. It is read on demand because it costs more than
  * all the rest. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_attested_item_key(const struct fc_attested_item *scanned,
-                                             const char **key);
+enum fc_err fc_attested_item_key(const struct fc_attested_item *scanned, const char **key);
 
 struct fc_attested_scan {
     const struct fc_hash *participants; /* those still to be scanned; borrowed */
@@ -34,11 +33,10 @@ struct fc_attested_scan {
 };
 
 /* Runs one slice, and advances `scan` so that the next call resumes there. */
-FC_MUST_USE enum fc_err fc_attested_scan_run(struct fc_attested_scan *scan,
-                                             struct fc_replica *replica);
+enum fc_err fc_attested_scan_run(struct fc_attested_scan *scan, struct fc_replica *replica);
 
 /* Sets `*needed` if a scan could find anything, because some label, status list or register row has
  * been processed. This is cheap. */
-FC_MUST_USE enum fc_err fc_attested_scan_is_needed(struct fc_replica *replica, bool *needed);
+enum fc_err fc_attested_scan_is_needed(struct fc_replica *replica, bool *needed);
 
 #endif

@@ -71,19 +71,16 @@ uint64_t fc_offer_public_change_count(const struct fc_replica *replica);
 /* Runs the jobs that are due. `should_stop`, which may be NULL, is called between jobs and can end
  * the batch. `replica` may be a reading thread's snapshot. Returns FC_E_NOMEM or a store error on
  * failure. */
-FC_MUST_USE enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch,
-                                               struct fc_replica *replica,
-                                               const struct fc_issuer_checks *checks,
-                                               bool (*should_stop)(void *ctx), void *ctx);
+enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch, struct fc_replica *replica,
+                                   const struct fc_issuer_checks *checks,
+                                   bool (*should_stop)(void *ctx), void *ctx);
 
 /* Stores the results in a transaction of its own, so none may be open. After a store error, compute
  * the batch again. */
-FC_MUST_USE enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch,
-                                             struct fc_replica *replica);
+enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch, struct fc_replica *replica);
 
 /* Computes and stores batches until none is due, on the writer's thread. Does nothing while the
  * index is not ready. */
-FC_MUST_USE enum fc_err fc_offers_catch_up(struct fc_replica *replica,
-                                           const struct fc_issuer_checks *checks);
+enum fc_err fc_offers_catch_up(struct fc_replica *replica, const struct fc_issuer_checks *checks);
 
 #endif

@@ -36,19 +36,18 @@ bool fc_evidence_next(struct fc_span *rest, struct fc_evidence_row *out);
 
 /* Stores the rows in `list` for the document `doc` or, if `remove` is set, deletes them. Needs the
  * write transaction. */
-FC_MUST_USE enum fc_err fc_evidence_write(struct fc_index *index, uint32_t doc, struct fc_span list,
-                                          bool remove);
+enum fc_err fc_evidence_write(struct fc_index *index, uint32_t doc, struct fc_span list,
+                              bool remove);
 
 /* Sets `*exists` if any layer has a row under the name, or any row at all if `name` is NULL. */
-FC_MUST_USE enum fc_err fc_evidence_exists(struct fc_offer_run *run,
-                                           const struct fc_offer_name *name, bool *exists);
+enum fc_err fc_evidence_exists(struct fc_offer_run *run, const struct fc_offer_name *name,
+                               bool *exists);
 
 /* Appends a struct fc_evidence_row for each visible piece of evidence under the name, in the order
  * of their digests, up to `max` from each layer. If several entries carry the same credential, it
  * chooses the one in the feed of `preferred`, or else the first by participant and key hash, so
  * that all nodes agree. */
-FC_MUST_USE enum fc_err fc_evidence_find(struct fc_offer_run *run, struct fc_offer_name name,
-                                         const struct fc_hash *preferred, size_t max,
-                                         struct fc_buf *out);
+enum fc_err fc_evidence_find(struct fc_offer_run *run, struct fc_offer_name name,
+                             const struct fc_hash *preferred, size_t max, struct fc_buf *out);
 
 #endif

@@ -12,8 +12,7 @@
  *
  * Pass NULL as `stored` if the document is gone or carries no evidence, which withdraws any that it
  * had. `arena` holds the job's temporary data. */
-FC_MUST_USE enum fc_err fc_evidence_job_run(struct fc_offer_run *run, struct fc_offer_job *job,
-                                            const struct fc_stored_entry *stored,
-                                            struct fc_arena *arena);
+enum fc_err fc_evidence_job_run(struct fc_offer_run *run, struct fc_offer_job *job,
+                                const struct fc_stored_entry *stored, struct fc_arena *arena);
 
 #endif

@@ -25,12 +25,12 @@ struct fc_exchange { /* all zero: there are no rates */
 
 /* `replica` is the public one. Unless `next_change_ms` is NULL, it is lowered to the time at which
  * the result may change without a commit. Returns FC_E_NOMEM or a store error. */
-FC_MUST_USE enum fc_err fc_exchange_load(struct fc_replica *replica, uint64_t now_ms,
-                                         uint64_t *next_change_ms, struct fc_exchange *out);
+enum fc_err fc_exchange_load(struct fc_replica *replica, uint64_t now_ms, uint64_t *next_change_ms,
+                             struct fc_exchange *out);
 
 /* Returns FC_E_STALE if `content` has exchange rates of an earlier day than the rates entry `held`,
  * with the reason in `error`. Rates that are dated in the future never block others. */
-FC_MUST_USE enum fc_err fc_exchange_check_order(struct fc_span held, struct fc_span content,
-                                                uint64_t now_ms, struct fc_error *error);
+enum fc_err fc_exchange_check_order(struct fc_span held, struct fc_span content, uint64_t now_ms,
+                                    struct fc_error *error);
 
 #endif

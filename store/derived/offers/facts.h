@@ -14,7 +14,7 @@
 #include "store/derived/offers/run.h"
 
 /* Appends all current facts to `out`, encoded and sorted. */
-FC_MUST_USE enum fc_err fc_offer_facts_collect(struct fc_offer_run *run, struct fc_buf *out);
+enum fc_err fc_offer_facts_collect(struct fc_offer_run *run, struct fc_buf *out);
 
 /* Compares two results of fc_offer_facts_collect. Adds to `names` the name hashes of the facts that
  * were added, removed or changed. */

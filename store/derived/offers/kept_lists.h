@@ -22,15 +22,14 @@ void fc_kept_list_append(struct fc_buf *lists, const struct fc_kept_list *list);
 
 /* Stores the lists in such a buffer, and deletes their older versions. Needs the write
  * transaction. */
-FC_MUST_USE enum fc_err fc_kept_lists_write(struct fc_replica *replica, struct fc_span lists);
+enum fc_err fc_kept_lists_write(struct fc_replica *replica, struct fc_span lists);
 
 /* Appends a struct fc_kept_list for each version of the named list, or of all lists if `name` is
  * NULL. Their credentials are borrowed from the store. */
-FC_MUST_USE enum fc_err fc_kept_lists_find(struct fc_txn *txn, const struct fc_offer_name *name,
-                                           struct fc_buf *out);
+enum fc_err fc_kept_lists_find(struct fc_txn *txn, const struct fc_offer_name *name,
+                               struct fc_buf *out);
 
 /* Appends the credential of one of all the kept lists. Returns FC_E_MISSING past the last. */
-FC_MUST_USE enum fc_err fc_kept_list_at(struct fc_replica *replica, size_t index,
-                                        struct fc_buf *out);
+enum fc_err fc_kept_list_at(struct fc_replica *replica, size_t index, struct fc_buf *out);
 
 #endif

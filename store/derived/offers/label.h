@@ -38,8 +38,8 @@ bool fc_label_may_be_in(struct fc_span document);
 
 /* Reads a label into the arena. Returns FC_E_FORMAT if the credential is not a label, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_label_read(const struct fc_signed_credential *credential,
-                                      struct fc_arena *arena, struct fc_label *out);
+enum fc_err fc_label_read(const struct fc_signed_credential *credential, struct fc_arena *arena,
+                          struct fc_label *out);
 bool fc_label_lists_digest(const struct fc_label *label, const struct fc_hash *digest);
 
 /* If the credential holds a provider's answers for Tagus level 1, returns the id of the offer that

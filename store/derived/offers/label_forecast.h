@@ -40,7 +40,7 @@ struct fc_label_forecast {
 
 /* Reports the losses. Merely reformatting a document invalidates nothing. Returns FC_E_NOMEM or a
  * store error on failure. */
-FC_MUST_USE enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,
-                                              struct fc_replica *replica);
+enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,
+                                  struct fc_replica *replica);
 
 #endif

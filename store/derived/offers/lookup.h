@@ -23,29 +23,23 @@ struct fc_offer_extras { /* all zero is empty */
 
 /* Replaces the contents of `out`, which the caller finishes. The result is empty if there is no
  * such entry. */
-FC_MUST_USE enum fc_err fc_offer_extras_get(struct fc_replica *replica,
-                                            const struct fc_hash *participant,
-                                            const struct fc_hash *key_hash,
-                                            struct fc_offer_extras *out);
+enum fc_err fc_offer_extras_get(struct fc_replica *replica, const struct fc_hash *participant,
+                                const struct fc_hash *key_hash, struct fc_offer_extras *out);
 
 /* Like fc_offer_extras_get, for a caller that already knows the entry's document number in the
  * index and its feed's generation. `txn` comes from fc_index_view. */
-FC_MUST_USE enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *txn,
-                                               uint32_t doc, uint32_t generation,
-                                               const struct fc_hash *key_hash,
-                                               struct fc_offer_extras *out);
+enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *txn, uint32_t doc,
+                                   uint32_t generation, const struct fc_hash *key_hash,
+                                   struct fc_offer_extras *out);
 
 /* Sets `out->provenance` for an entry of the participant that has this content. */
-FC_MUST_USE enum fc_err fc_offer_provenance_get(struct fc_replica *replica,
-                                                const struct fc_hash *participant,
-                                                struct fc_span content,
-                                                struct fc_offer_extras *out);
+enum fc_err fc_offer_provenance_get(struct fc_replica *replica, const struct fc_hash *participant,
+                                    struct fc_span content, struct fc_offer_extras *out);
 
 /* Appends the content of a participant's list entry (list_entry.h), or nothing if it has no active
  * one with this key. A private view also finds the public ones. */
-FC_MUST_USE enum fc_err fc_offer_list_entry(struct fc_replica *replica,
-                                            const struct fc_hash *participant, const char *key,
-                                            struct fc_buf *out);
+enum fc_err fc_offer_list_entry(struct fc_replica *replica, const struct fc_hash *participant,
+                                const char *key, struct fc_buf *out);
 void fc_offer_extras_finish(struct fc_offer_extras *extras);
 
 static inline struct fc_document_extras fc_offer_extras_view(const struct fc_offer_extras *extras)
@@ -56,16 +50,13 @@ static inline struct fc_document_extras fc_offer_extras_view(const struct fc_off
 }
 
 /* Appends to `out` the packed attestations that registers make about a participant itself. */
-FC_MUST_USE enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,
-                                                     const struct fc_hash *participant,
-                                                     struct fc_buf *out);
+enum fc_err fc_offer_holder_attestations(struct fc_replica *replica,
+                                         const struct fc_hash *participant, struct fc_buf *out);
 
 /* Computes the digest of the entries that an offer links now (linked_digest.h). It is zero if there
  * is no such offer, or the index is not ready. */
-FC_MUST_USE enum fc_err fc_offers_linked_digest(struct fc_replica *replica,
-                                                const struct fc_hash *participant,
-                                                const struct fc_hash *key_hash,
-                                                struct fc_hash *out);
+enum fc_err fc_offers_linked_digest(struct fc_replica *replica, const struct fc_hash *participant,
+                                    const struct fc_hash *key_hash, struct fc_hash *out);
 
 struct fc_offers_state {
     /* Roughly how many entries still wait for a batch. It is 0 only if none does. */
@@ -73,12 +64,11 @@ struct fc_offers_state {
     enum fc_issuers_state issuers; /* whether there are trusted issuers or mirrors */
 };
 
-FC_MUST_USE enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out);
+enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out);
 
 /* Sets `*pending` if this entry is new, and still to be assembled or checked. */
-FC_MUST_USE enum fc_err fc_offer_is_pending(struct fc_replica *replica,
-                                            const struct fc_hash *participant,
-                                            const struct fc_hash *key_hash, bool *pending);
+enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash *participant,
+                                const struct fc_hash *key_hash, bool *pending);
 
 struct fc_attested_offer { /* valid during the callback */
     struct fc_hash participant, key_hash;
@@ -93,9 +83,10 @@ typedef enum fc_err fc_attested_offer_each(void *ctx, const struct fc_attested_o
 /* Calls `each` for the offers whose label depends on one of the `count` entries in `key_hashes`. A
  * label depends on the offer's own entry, and on the entries that the offer links. Only labels that
  * passed all checks are considered, including those that have expired or are not valid yet. */
-FC_MUST_USE enum fc_err fc_offers_each_with_dependent_label(
-    struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *key_hashes,
-    size_t count, fc_attested_offer_each *each, void *ctx);
+enum fc_err fc_offers_each_with_dependent_label(struct fc_replica *replica,
+                                                const struct fc_hash *participant,
+                                                const struct fc_hash *key_hashes, size_t count,
+                                                fc_attested_offer_each *each, void *ctx);
 
 /* A position in the log of offers whose supplement or attestations changed without a change to
  * their own entry. A position that is zeroed, or belongs to another build of the index, jumps to
@@ -109,8 +100,8 @@ struct fc_offer_changes_position {
 
 /* Appends the participant and key hash of up to `max` changed offers, and advances the position.
  * Sets `*more` if others remain. */
-FC_MUST_USE enum fc_err fc_offer_read_changes(struct fc_replica *replica,
-                                              struct fc_offer_changes_position *position,
-                                              size_t max, struct fc_buf *out, bool *more);
+enum fc_err fc_offer_read_changes(struct fc_replica *replica,
+                                  struct fc_offer_changes_position *position, size_t max,
+                                  struct fc_buf *out, bool *more);
 
 #endif

@@ -13,10 +13,9 @@ struct fc_row_source {
 
 /* Returns FC_E_MISSING if the entry is no row, or the governors do not trust its participant for
  * such rows. The job watches what the result depends on. */
-FC_MUST_USE enum fc_err fc_row_source_read(struct fc_offer_run *run, struct fc_offer_job *job,
-                                           const struct fc_stored_entry *carrier,
-                                           struct fc_arena *arena, struct fc_register_row *row,
-                                           struct fc_row_source *out);
+enum fc_err fc_row_source_read(struct fc_offer_run *run, struct fc_offer_job *job,
+                               const struct fc_stored_entry *carrier, struct fc_arena *arena,
+                               struct fc_register_row *row, struct fc_row_source *out);
 
 /* The digest under which a row is filed as evidence about this holder. */
 struct fc_hash fc_row_evidence_digest(const struct fc_stored_entry *carrier,

@@ -50,12 +50,12 @@ struct fc_offer_run {
 
 /* Opens a run on a public replica or an attached view, whose index must be ready. `checks` may be
  * NULL if no job will run. Close the run even after a failure. */
-FC_MUST_USE enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,
-                                          const struct fc_issuer_checks *checks);
+enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,
+                              const struct fc_issuer_checks *checks);
 void fc_offer_run_close(struct fc_offer_run *run);
 
 /* Call it before a job runs or an offer is attested. Returns FC_E_NOMEM or a store error. */
-FC_MUST_USE enum fc_err fc_offer_run_load_identities(struct fc_offer_run *run);
+enum fc_err fc_offer_run_load_identities(struct fc_offer_run *run);
 
 static inline struct fc_offer_layer *fc_offer_run_public_layer(struct fc_offer_run *run)
 {

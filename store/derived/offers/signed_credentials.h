@@ -25,8 +25,8 @@ struct fc_signed_credentials {
 /* Reads a document's credentials. The result lives in the arena and borrows from `document`. A
  * document that repeats a member name in one object yields none, and an SD-JWT is skipped because
  * it has no digest. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena *arena,
-                                                   struct fc_signed_credentials *out);
+enum fc_err fc_signed_credentials_read(struct fc_span document, struct fc_arena *arena,
+                                       struct fc_signed_credentials *out);
 
 /* Returns the credential with this digest, or NULL. */
 const struct fc_signed_credential *fc_signed_credentials_find(struct fc_signed_credentials all,

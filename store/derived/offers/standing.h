@@ -10,12 +10,12 @@
 
 /* Adds its issuer's standing to an attestation, and a mirror's name, which goes into the arena.
  * Does nothing for a label. Returns FC_E_NOMEM or a store error. */
-FC_MUST_USE enum fc_err fc_standing_apply(struct fc_replica *replica, struct fc_arena *arena,
-                                          struct fc_attestation *attestation);
+enum fc_err fc_standing_apply(struct fc_replica *replica, struct fc_arena *arena,
+                              struct fc_attestation *attestation);
 
 /* Appends the tags (periods.h) of the issuers and mirrors that have a caveat at `now_ms`, sorted.
  * Lowers `*next_change_ms` to the time at which the next one gets a caveat. */
-FC_MUST_USE enum fc_err fc_standing_list_doubtful(struct fc_replica *replica, uint64_t now_ms,
-                                                  uint64_t *next_change_ms, struct fc_buf *tags);
+enum fc_err fc_standing_list_doubtful(struct fc_replica *replica, uint64_t now_ms,
+                                      uint64_t *next_change_ms, struct fc_buf *tags);
 
 #endif

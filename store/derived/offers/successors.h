@@ -12,8 +12,7 @@ bool fc_offer_has_title(const struct fc_document *document, const char *title);
 
 /* Sets `*is_successor` if the attester's offer has the title of the row's service or of one of its
  * offers, or cites the row's number. Fails with the store's errors or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_offer_is_successor(struct fc_attester *attester,
-                                              const struct fc_register_row *row,
-                                              bool *is_successor);
+enum fc_err fc_offer_is_successor(struct fc_attester *attester, const struct fc_register_row *row,
+                                  bool *is_successor);
 
 #endif

@@ -21,8 +21,7 @@ struct fc_offer_survey {                 /* all zero is empty */
 };
 
 /* Compares the run's snapshot with the stored sets. Finish `out` even after a failure. */
-FC_MUST_USE enum fc_err fc_offer_survey_compare(struct fc_offer_run *run,
-                                                struct fc_offer_survey *out);
+enum fc_err fc_offer_survey_compare(struct fc_offer_run *run, struct fc_offer_survey *out);
 void fc_offer_survey_finish(struct fc_offer_survey *survey);
 
 /* Estimates the number of jobs to come. It is 0 if and only if the stored rows are up to date. */
@@ -30,15 +29,13 @@ uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
                                  const struct fc_offer_survey *survey);
 
 /* Brings `sets`, a copy of the stored ones, up to date, and marks the affected documents as due. */
-FC_MUST_USE enum fc_err fc_offer_survey_apply(struct fc_offer_run *run,
-                                              const struct fc_offer_survey *survey,
-                                              struct fc_offer_sets *sets);
+enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offer_survey *survey,
+                                  struct fc_offer_sets *sets);
 
 /* Marks as due the documents that the changes in `run->triggers` affect, and then clears the
  * triggers. Each document's watch list says what it depends on. The function reads the stored
  * lists, and those of the `count` `jobs` whose results are not stored yet. */
-FC_MUST_USE enum fc_err fc_offer_survey_mark_due(struct fc_offer_run *run,
-                                                 const struct fc_offer_job *jobs, size_t count,
-                                                 struct fc_offer_sets *sets);
+enum fc_err fc_offer_survey_mark_due(struct fc_offer_run *run, const struct fc_offer_job *jobs,
+                                     size_t count, struct fc_offer_sets *sets);
 
 #endif

@@ -17,9 +17,8 @@ struct fc_trust {
 
 /* Checks that the credential is signed with a key that the governors list for its issuer. The
  * verdict is in `out`; the call fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_trust_check(const struct fc_offer_run *run,
-                                       const struct fc_signed_credential *credential,
-                                       struct fc_trust *out);
+enum fc_err fc_trust_check(const struct fc_offer_run *run,
+                           const struct fc_signed_credential *credential, struct fc_trust *out);
 
 struct fc_newest_list {
     /* Bit strings. Each is empty if the list does not have that purpose, or was not found. */
@@ -30,9 +29,8 @@ struct fc_newest_list {
 /* Finds the newest version of a status list, among those that feeds carry and those kept locally.
  * Versions with the same date are combined, so that a revocation in any of them counts. The result
  * lives as long as the run. */
-FC_MUST_USE enum fc_err fc_trust_find_newest_list(struct fc_offer_run *run,
-                                                  struct fc_offer_name name,
-                                                  struct fc_newest_list *out);
+enum fc_err fc_trust_find_newest_list(struct fc_offer_run *run, struct fc_offer_name name,
+                                      struct fc_newest_list *out);
 
 /* Tests a bit of a status list, most significant first. `index` must be in range. */
 static inline bool fc_trust_list_bit(struct fc_span bits, size_t index)
@@ -42,6 +40,6 @@ static inline bool fc_trust_list_bit(struct fc_span bits, size_t index)
 
 /* Appends the credential of one kept list for which no feed carries the same or a later version.
  * Appends nothing if there is none. */
-FC_MUST_USE enum fc_err fc_trust_find_uncarried_list(struct fc_offer_run *run, struct fc_buf *out);
+enum fc_err fc_trust_find_uncarried_list(struct fc_offer_run *run, struct fc_buf *out);
 
 #endif

@@ -8,9 +8,7 @@
 
 /* If the shortcut applies, fills `job->watched` and sets `*is_done`. In any doubt it leaves the job
  * as it was. `located` is the result of fc_layer_locate for the job's document. */
-FC_MUST_USE enum fc_err fc_unresolved_links_watch(struct fc_offer_run *run,
-                                                  struct fc_offer_job *job,
-                                                  const struct fc_stored_entry *located,
-                                                  bool *is_done);
+enum fc_err fc_unresolved_links_watch(struct fc_offer_run *run, struct fc_offer_job *job,
+                                      const struct fc_stored_entry *located, bool *is_done);
 
 #endif

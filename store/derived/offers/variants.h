@@ -10,6 +10,6 @@
  * which live as long as the run. Sets `differs_from_service` if the size adds a provider, party,
  * country, leftover or unrelated category. What they depend on is recorded in the attester's job.
  */
-FC_MUST_USE enum fc_err fc_variant_inherit(struct fc_attester *attester);
+enum fc_err fc_variant_inherit(struct fc_attester *attester);
 
 #endif

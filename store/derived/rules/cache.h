@@ -27,8 +27,8 @@ bool fc_ruleset_ruling(const struct fc_ledger *ledger, struct fc_ruleset_ruling 
  * - FC_E_VERSION, FC_E_FORMAT or FC_E_BOUND if this release cannot load it, with the reason in
  *   `error` unless that is NULL;
  * - FC_E_NOMEM and the errors of the store. */
-FC_MUST_USE enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait,
-                                            struct fc_ruleset **out, struct fc_error *error);
+enum fc_err fc_ruleset_in_force(struct fc_replica *replica, bool wait, struct fc_ruleset **out,
+                                struct fc_error *error);
 
 /* Drops the cached result. */
 void fc_ruleset_cache_clear(void);

@@ -9,8 +9,7 @@
  * they lead to. Names that no context defines are left out, as in JSON-LD. `document` is a number
  * that keeps the blank nodes of several documents apart, and `arena` is scratch space. Returns
  * FC_E_BOUND or FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_data_graph_add(struct fc_rdf *graph,
-                                          const struct fc_statements *statements, uint32_t document,
-                                          struct fc_arena *arena);
+enum fc_err fc_data_graph_add(struct fc_rdf *graph, const struct fc_statements *statements,
+                              uint32_t document, struct fc_arena *arena);
 
 #endif

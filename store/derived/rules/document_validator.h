@@ -51,15 +51,15 @@ struct fc_judge_input {
 /* A validator belongs to one thread at a time, and holds a reference to the rules. Reuse it for
  * many documents, because it caches compiled contexts. Creating one fails only with FC_E_NOMEM. */
 struct fc_document_validator;
-FC_MUST_USE enum fc_err fc_document_validator_create(struct fc_ruleset *rules,
-                                                     struct fc_document_validator **out);
+enum fc_err fc_document_validator_create(struct fc_ruleset *rules,
+                                         struct fc_document_validator **out);
 void fc_document_validator_destroy(struct fc_document_validator *validator); /* NULL is fine */
 
 /* Validates a document. Any content gives a result; the call fails only with FC_E_NOMEM or another
  * error from `input->part`. */
-FC_MUST_USE enum fc_err fc_document_validator_run(struct fc_document_validator *validator,
-                                                  const struct fc_judge_input *input,
-                                                  struct fc_conformance *out);
+enum fc_err fc_document_validator_run(struct fc_document_validator *validator,
+                                      const struct fc_judge_input *input,
+                                      struct fc_conformance *out);
 
 /* Writes the members "verdict", "kind", "reason", "detail", "violations", "warnings", "external"
  * and "results" into an open object. */

@@ -22,14 +22,14 @@ struct fc_entry_validator {
 void fc_entry_validator_finish(struct fc_entry_validator *entry_validator);
 
 /* Provides the replica to read until fc_entry_validator_read_end. Fails like fc_reader_begin. */
-FC_MUST_USE enum fc_err fc_entry_validator_read_begin(struct fc_entry_validator *entry_validator,
-                                                      struct fc_replica **replica);
+enum fc_err fc_entry_validator_read_begin(struct fc_entry_validator *entry_validator,
+                                          struct fc_replica **replica);
 void fc_entry_validator_read_end(struct fc_entry_validator *entry_validator);
 
 /* Loads the rules in force, unless they are loaded already. Waits and fails like
  * fc_ruleset_in_force. */
-FC_MUST_USE enum fc_err fc_entry_validator_load_rules(struct fc_entry_validator *entry_validator,
-                                                      bool wait, struct fc_error *error);
+enum fc_err fc_entry_validator_load_rules(struct fc_entry_validator *entry_validator, bool wait,
+                                          struct fc_error *error);
 
 struct fc_entry_validation { /* valid until the next entry is validated */
     enum fc_verdict verdict;
@@ -40,10 +40,9 @@ struct fc_entry_validation { /* valid until the next entry is validated */
 
 /* Validates an entry, after fc_entry_validator_load_rules. Returns FC_E_MISSING if there is no such
  * entry, FC_E_NOMEM, or a store error. */
-FC_MUST_USE enum fc_err fc_entry_validator_run(struct fc_entry_validator *entry_validator,
-                                               const struct fc_hash *participant,
-                                               const struct fc_hash *key_hash,
-                                               struct fc_entry_validation *out);
+enum fc_err fc_entry_validator_run(struct fc_entry_validator *entry_validator,
+                                   const struct fc_hash *participant,
+                                   const struct fc_hash *key_hash, struct fc_entry_validation *out);
 
 /* Identifies the rule that a violation breaks, the same for all entries. Its first byte is 0 for
  * the severity sh:Violation. */

@@ -17,9 +17,9 @@ struct fc_ruleset_profile {
 
 /* Compiles the files that apply to `kind`. Fails like fc_ruleset_create. Finish the profile even
  * after a failure. */
-FC_MUST_USE enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
-                                                const struct fc_ruleset_files *files, unsigned kind,
-                                                struct fc_error *error);
+enum fc_err fc_ruleset_profile_init(struct fc_ruleset_profile *profile,
+                                    const struct fc_ruleset_files *files, unsigned kind,
+                                    struct fc_error *error);
 void fc_ruleset_profile_finish(struct fc_ruleset_profile *profile);
 
 /* Returns whether a SHACL result is "external", and so must not count against the entry whose graph

@@ -11,8 +11,7 @@ struct fc_ruleset;
 
 /* Copies and compiles an encoded rule set (ruleset_encoding.h). The caller releases the result.
  * Returns FC_E_VERSION, FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM, with the reason in `error`. */
-FC_MUST_USE enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out,
-                                          struct fc_error *error);
+enum fc_err fc_ruleset_create(struct fc_span data, struct fc_ruleset **out, struct fc_error *error);
 struct fc_ruleset *fc_ruleset_retain(struct fc_ruleset *rules); /* returns it; NULL is fine */
 void fc_ruleset_release(struct fc_ruleset *rules);              /* NULL is fine */
 
@@ -50,7 +49,7 @@ const struct fc_ruleset_profile *fc_ruleset_profile(const struct fc_ruleset *rul
 
 /* Appends the JSON-LD context for a URL: the rule set's own, or else a built-in one. Returns
  * FC_E_MISSING if there is neither, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ruleset_context(const struct fc_ruleset *rules, struct fc_span url,
-                                           struct fc_buf *out);
+enum fc_err fc_ruleset_context(const struct fc_ruleset *rules, struct fc_span url,
+                               struct fc_buf *out);
 
 #endif

@@ -50,11 +50,11 @@ struct fc_ruleset_files {
 /* Decodes a rule set. The files borrow from `data`, and the caller finishes `out`. Returns
  * FC_E_VERSION if a later release wrote it, and otherwise fails with FC_E_FORMAT, FC_E_BOUND or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ruleset_decode(struct fc_span data, struct fc_ruleset_files *out);
+enum fc_err fc_ruleset_decode(struct fc_span data, struct fc_ruleset_files *out);
 
 /* Appends the encoding. Returns FC_E_FORMAT or FC_E_BOUND if the decoder would refuse it, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ruleset_encode(const struct fc_ruleset_files *files, struct fc_buf *out);
+enum fc_err fc_ruleset_encode(const struct fc_ruleset_files *files, struct fc_buf *out);
 void fc_ruleset_files_finish(struct fc_ruleset_files *files);
 
 /* Returns the file with this name, or NULL. */
@@ -63,8 +63,8 @@ const struct fc_ruleset_file *fc_ruleset_files_find(const struct fc_ruleset_file
 
 /* Inserts a file in order, or replaces the one with its name. Returns FC_E_BOUND if there are too
  * many, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_ruleset_files_put(struct fc_ruleset_files *files,
-                                             const struct fc_ruleset_file *file);
+enum fc_err fc_ruleset_files_put(struct fc_ruleset_files *files,
+                                 const struct fc_ruleset_file *file);
 
 /* Returns false if there is no such file. */
 bool fc_ruleset_files_remove(struct fc_ruleset_files *files, struct fc_span name);

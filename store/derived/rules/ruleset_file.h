@@ -11,21 +11,18 @@ const char *fc_ruleset_media_type(enum fc_rdf_syntax syntax);
 
 /* Adds the statements of shapes or of a vocabulary to the default graph. JSON-LD may refer only to
  * built-in contexts. `diagnostics` may be NULL. */
-FC_MUST_USE enum fc_err fc_ruleset_file_read(const struct fc_ruleset_file *file,
-                                             struct fc_rdf *graph,
-                                             struct fc_rdf_diagnostics *diagnostics,
-                                             struct fc_error *error);
+enum fc_err fc_ruleset_file_read(const struct fc_ruleset_file *file, struct fc_rdf *graph,
+                                 struct fc_rdf_diagnostics *diagnostics, struct fc_error *error);
 
 /* Checks that a context has a URL, and is a JSON object with "@context". */
-FC_MUST_USE enum fc_err fc_ruleset_file_check_context(const struct fc_ruleset_file *file,
-                                                      struct fc_error *error);
+enum fc_err fc_ruleset_file_check_context(const struct fc_ruleset_file *file,
+                                          struct fc_error *error);
 
 /* Counts the statements, shapes and concepts in a sorted graph. */
 struct fc_ruleset_counts fc_ruleset_file_count(const struct fc_rdf *graph);
 
 /* Sets the file's role from its content: a context, a graph with shapes, or else a vocabulary. */
-FC_MUST_USE enum fc_err fc_ruleset_file_detect_role(struct fc_ruleset_file *file,
-                                                    struct fc_error *error);
+enum fc_err fc_ruleset_file_detect_role(struct fc_ruleset_file *file, struct fc_error *error);
 
 /* Whether two URLs name the same document. The scheme (http or https), the fragment and a trailing
  * slash are ignored. */

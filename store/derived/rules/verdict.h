@@ -27,8 +27,8 @@ enum fc_verdict fc_verdict_find(struct fc_span name);
 
 /* Reads an entry's verdict. An entry that does not exist counts as pending. Returns the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_verdict_of(struct fc_replica *replica, const struct fc_hash *participant,
-                                      const struct fc_hash *key_hash, enum fc_verdict *out);
+enum fc_err fc_verdict_of(struct fc_replica *replica, const struct fc_hash *participant,
+                          const struct fc_hash *key_hash, enum fc_verdict *out);
 
 struct fc_verdict_counts {
     struct fc_hash rules; /* zero if there are no rules; then nothing is counted */
@@ -36,7 +36,7 @@ struct fc_verdict_counts {
 };
 
 /* Counts the verdicts of all entries that searches find. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_verdict_count(struct fc_replica *replica, struct fc_verdict_counts *out);
+enum fc_err fc_verdict_count(struct fc_replica *replica, struct fc_verdict_counts *out);
 
 /* Writes "rules" and "entries" into an open object. */
 void fc_verdict_counts_json(struct fc_json *json, const struct fc_verdict_counts *counts);

@@ -37,18 +37,17 @@ void fc_verdict_batch_finish(struct fc_verdict_batch *batch);
 /* Validates the newest entries that have no verdict yet. `should_stop`, which may be NULL, is
  * called after each entry and can end the batch. Fails if the rules or an entry cannot be loaded
  * (entry_validator.h). */
-FC_MUST_USE enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
-                                                  struct fc_entry_validator *validator,
-                                                  bool (*should_stop)(void *ctx), void *ctx,
-                                                  struct fc_error *error);
+enum fc_err fc_verdict_batch_validate(struct fc_verdict_batch *batch,
+                                      struct fc_entry_validator *validator,
+                                      bool (*should_stop)(void *ctx), void *ctx,
+                                      struct fc_error *error);
 
 /* Stores the results that still hold, in a transaction of its own, so none may be open. Sets
  * `batch->more` if some were dropped. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch,
-                                               struct fc_replica *replica);
+enum fc_err fc_verdict_batch_store(struct fc_verdict_batch *batch, struct fc_replica *replica);
 
 /* Runs batches until none is due, for a store that no node is running on. If the rules have not
  * arrived or cannot be loaded, the entries stay pending. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_verdict_catch_up(struct fc_replica *replica);
+enum fc_err fc_verdict_catch_up(struct fc_replica *replica);
 
 #endif

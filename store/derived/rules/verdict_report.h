@@ -18,10 +18,8 @@ enum {
 /* Reports on one entry: "conforms", "rules" and, if it can be validated, the members that
  * fc_conformance_json writes. Returns FC_E_MISSING if there is no such entry, or a freeze hides
  * it. */
-FC_MUST_USE enum fc_err fc_verdict_explain(struct fc_replica *replica,
-                                           const struct fc_hash *participant,
-                                           const struct fc_hash *key_hash, bool wait,
-                                           struct fc_buf *out);
+enum fc_err fc_verdict_explain(struct fc_replica *replica, const struct fc_hash *participant,
+                               const struct fc_hash *key_hash, bool wait, struct fc_buf *out);
 
 struct fc_verdict_scope {
     struct fc_hash participant;
@@ -33,8 +31,7 @@ struct fc_verdict_scope {
 /* Reports on a participant's entries. "rules" is the rule set's hash, and "entries" counts the
  * verdicts. "violations" lists the most severe and frequent kinds of violation, and "others" counts
  * the kinds that are left out. Validates at most one entry for each listed kind. */
-FC_MUST_USE enum fc_err fc_verdict_report(struct fc_replica *replica,
-                                          const struct fc_verdict_scope *scope, bool wait,
-                                          struct fc_buf *out);
+enum fc_err fc_verdict_report(struct fc_replica *replica, const struct fc_verdict_scope *scope,
+                              bool wait, struct fc_buf *out);
 
 #endif

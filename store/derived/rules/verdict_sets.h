@@ -29,12 +29,11 @@ struct fc_verdict_sets { /* must not be moved */
 
 /* Opens the sets in a read transaction, unless there are no rules. End them even after a
  * failure. */
-FC_MUST_USE enum fc_err fc_verdict_sets_begin(struct fc_verdict_sets *sets,
-                                              struct fc_replica *replica);
+enum fc_err fc_verdict_sets_begin(struct fc_verdict_sets *sets, struct fc_replica *replica);
 
 /* Opens the sets in the caller's transaction, which comes from fc_index_view. Do not end them. */
-FC_MUST_USE enum fc_err fc_verdict_sets_open_in_txn(struct fc_verdict_sets *sets,
-                                                    struct fc_replica *replica, struct fc_txn *txn);
+enum fc_err fc_verdict_sets_open_in_txn(struct fc_verdict_sets *sets, struct fc_replica *replica,
+                                        struct fc_txn *txn);
 void fc_verdict_sets_end(struct fc_verdict_sets *sets);
 
 /* Computes the current stamp, from memory only. Returns false if there are no rules, or no usable
@@ -42,25 +41,23 @@ void fc_verdict_sets_end(struct fc_verdict_sets *sets);
 bool fc_verdict_stamp(const struct fc_replica *replica, struct fc_hash *stamp);
 
 /* Reads one document's verdict. */
-FC_MUST_USE enum fc_err fc_verdict_sets_get(const struct fc_verdict_sets *sets, uint32_t doc,
-                                            enum fc_verdict *out);
+enum fc_err fc_verdict_sets_get(const struct fc_verdict_sets *sets, uint32_t doc,
+                                enum fc_verdict *out);
 
 /* Adds the documents that searches can find to `docs`. `generation` selects the feed with that
  * generation number, and 0 selects all feeds. */
-FC_MUST_USE enum fc_err fc_verdict_sets_add_visible(const struct fc_verdict_sets *sets,
-                                                    uint32_t generation, struct fc_docs *docs);
+enum fc_err fc_verdict_sets_add_visible(const struct fc_verdict_sets *sets, uint32_t generation,
+                                        struct fc_docs *docs);
 
 /* Keeps those of `docs` that have this verdict. */
-FC_MUST_USE enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets,
-                                             enum fc_verdict verdict, struct fc_docs *docs);
+enum fc_err fc_verdict_sets_keep(const struct fc_verdict_sets *sets, enum fc_verdict verdict,
+                                 struct fc_docs *docs);
 
 /* Keeps those of `docs` that need validating: the pending ones, except those that wait for their
  * content. */
-FC_MUST_USE enum fc_err fc_verdict_sets_keep_due(const struct fc_verdict_sets *sets,
-                                                 struct fc_docs *docs);
+enum fc_err fc_verdict_sets_keep_due(const struct fc_verdict_sets *sets, struct fc_docs *docs);
 /* Counts how many of `docs` have each verdict. */
-FC_MUST_USE enum fc_err fc_verdict_sets_count(const struct fc_verdict_sets *sets,
-                                              const struct fc_docs *docs,
-                                              uint64_t counts[FC_VERDICTS]);
+enum fc_err fc_verdict_sets_count(const struct fc_verdict_sets *sets, const struct fc_docs *docs,
+                                  uint64_t counts[FC_VERDICTS]);
 
 #endif

@@ -25,7 +25,7 @@ void fc_stray_check_finish(struct fc_stray_check *check);
 
 /* Tests a part, and charges the budget. Returns FC_E_AGAIN if the budget is already used up, or a
  * store error. */
-FC_MUST_USE enum fc_err fc_stray_check_part(struct fc_stray_check *check,
-                                            const struct fc_entry *part, bool *is_stray);
+enum fc_err fc_stray_check_part(struct fc_stray_check *check, const struct fc_entry *part,
+                                bool *is_stray);
 
 #endif

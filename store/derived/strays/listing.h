@@ -11,8 +11,9 @@
  *
  * Returns FC_E_AGAIN if `each` did, or if the budget for testing parts ran out, which can happen
  * before any entry is listed. To continue, pass `*last` as `after`. */
-FC_MUST_USE enum fc_err fc_listing_entries(
-    struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
-    struct fc_hash *last, enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
+enum fc_err fc_listing_entries(struct fc_replica *replica, const struct fc_hash *participant,
+                               const struct fc_hash *after, struct fc_hash *last,
+                               enum fc_err (*each)(void *ctx, const struct fc_entry *entry),
+                               void *ctx);
 
 #endif

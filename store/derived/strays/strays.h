@@ -50,17 +50,14 @@ struct fc_strays_cursor {
  * Returns FC_OK at the end of the feed, and FC_E_AGAIN if it must be called again, even if it found
  * nothing. Returns FC_E_STALE if the index that the walk began with is being rebuilt, or a store
  * error. */
-FC_MUST_USE enum fc_err fc_strays_next(struct fc_replica *replica,
-                                       const struct fc_hash *participant,
-                                       struct fc_strays_cursor *cursor,
-                                       enum fc_err (*each)(void *ctx, const struct fc_entry *entry),
-                                       void *ctx);
+enum fc_err fc_strays_next(struct fc_replica *replica, const struct fc_hash *participant,
+                           struct fc_strays_cursor *cursor,
+                           enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
 
 /* Counts a feed's strays that are not taken down, and charges `budget`, which several feeds may
  * share. Returns FC_E_AGAIN while the search index is being built, FC_E_BOUND if the budget is too
  * small for this feed, or a store error. */
-FC_MUST_USE enum fc_err fc_strays_count(struct fc_replica *replica,
-                                        const struct fc_hash *participant,
-                                        struct fc_strays_budget *budget, uint64_t *out);
+enum fc_err fc_strays_count(struct fc_replica *replica, const struct fc_hash *participant,
+                            struct fc_strays_budget *budget, uint64_t *out);
 
 #endif

@@ -16,19 +16,16 @@ void fc_derived_attach(struct fc_replica *derived, struct fc_replica *source);
 
 /* Adds or replaces an entry, using the key, media type, status, version and salt of `entry`. Needs
  * the write transaction, which must be aborted after a store error. */
-FC_MUST_USE enum fc_err fc_derived_put(struct fc_replica *derived,
-                                       const struct fc_hash *participant,
-                                       const struct fc_entry *entry, struct fc_span document);
+enum fc_err fc_derived_put(struct fc_replica *derived, const struct fc_hash *participant,
+                           const struct fc_entry *entry, struct fc_span document);
 
 /* Deletes an entry, if it exists. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_derived_delete(struct fc_replica *derived,
-                                          const struct fc_hash *participant,
-                                          const struct fc_hash *key_hash);
+enum fc_err fc_derived_delete(struct fc_replica *derived, const struct fc_hash *participant,
+                              const struct fc_hash *key_hash);
 
 /* Attaches the source, and hides or shows a feed's entries as the source does. Needs the write
  * transaction. */
-FC_MUST_USE enum fc_err fc_derived_sync_visibility(struct fc_replica *derived,
-                                                   struct fc_replica *source,
-                                                   const struct fc_hash *participant);
+enum fc_err fc_derived_sync_visibility(struct fc_replica *derived, struct fc_replica *source,
+                                       const struct fc_hash *participant);
 
 #endif

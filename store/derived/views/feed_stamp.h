@@ -33,12 +33,11 @@ struct fc_feed_stamp {
 };
 
 /* Appends all takedowns and blocks in force, in a form that only fc_feed_stamp_read reads. */
-FC_MUST_USE enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *out);
+enum fc_err fc_feed_stamp_takedowns(struct fc_replica *source, struct fc_buf *out);
 
 /* Reads a feed's stamp. `takedowns` comes from fc_feed_stamp_takedowns. */
-FC_MUST_USE enum fc_err fc_feed_stamp_read(struct fc_replica *source, struct fc_span takedowns,
-                                           const struct fc_hash *participant,
-                                           struct fc_feed_stamp *out);
+enum fc_err fc_feed_stamp_read(struct fc_replica *source, struct fc_span takedowns,
+                               const struct fc_hash *participant, struct fc_feed_stamp *out);
 bool fc_feed_stamp_eq(const struct fc_feed_stamp *a, const struct fc_feed_stamp *b);
 
 /* Whether the feed can be followed incrementally: its entries differ only by the changes after

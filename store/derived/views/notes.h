@@ -18,21 +18,20 @@ struct fc_note_key fc_note_key(char kind, const struct fc_hash *first,
 void fc_note_key_append(struct fc_note_key *key, const uint8_t *bytes, size_t len);
 
 /* Replaces the content of `value` with the note. Returns FC_E_MISSING if there is none. */
-FC_MUST_USE enum fc_err fc_note_get(struct fc_replica *derived, const struct fc_note_key *key,
-                                    struct fc_buf *value);
+enum fc_err fc_note_get(struct fc_replica *derived, const struct fc_note_key *key,
+                        struct fc_buf *value);
 
 /* Stores a note. Returns FC_E_NOMEM if an append to `value` has failed. Needs the write
  * transaction. */
-FC_MUST_USE enum fc_err fc_note_put(struct fc_replica *derived, const struct fc_note_key *key,
-                                    const struct fc_buf *value);
+enum fc_err fc_note_put(struct fc_replica *derived, const struct fc_note_key *key,
+                        const struct fc_buf *value);
 
 /* Deletes a note, if it exists. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_note_delete(struct fc_replica *derived, const struct fc_note_key *key);
+enum fc_err fc_note_delete(struct fc_replica *derived, const struct fc_note_key *key);
 
 /* Advances `key` to the next note whose key has the same first `prefix_len` bytes. Returns
  * FC_E_MISSING if there is none. */
-FC_MUST_USE enum fc_err fc_note_next(struct fc_replica *derived, size_t prefix_len,
-                                     struct fc_note_key *key);
+enum fc_err fc_note_next(struct fc_replica *derived, size_t prefix_len, struct fc_note_key *key);
 
 /* The hash at the end of a key. */
 struct fc_hash fc_note_key_last(const struct fc_note_key *key);

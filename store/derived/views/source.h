@@ -13,18 +13,17 @@
 uint64_t fc_derived_side_changes(const struct fc_replica *source);
 
 /* Appends the ids of all feeds, in order. */
-FC_MUST_USE enum fc_err fc_derived_source_feeds(struct fc_replica *source, struct fc_buf *ids);
+enum fc_err fc_derived_source_feeds(struct fc_replica *source, struct fc_buf *ids);
 
 /* Like fc_replica_entry, but returns FC_E_MISSING for a damaged row. */
-FC_MUST_USE enum fc_err fc_derived_source_entry(struct fc_replica *source,
-                                                const struct fc_hash *participant,
-                                                const struct fc_hash *key_hash,
-                                                struct fc_buf *storage, struct fc_entry *out);
+enum fc_err fc_derived_source_entry(struct fc_replica *source, const struct fc_hash *participant,
+                                    const struct fc_hash *key_hash, struct fc_buf *storage,
+                                    struct fc_entry *out);
 
 /* Whether the source would withhold an entry with this key and key hash. */
-FC_MUST_USE enum fc_err fc_derived_source_withholds(struct fc_replica *source,
-                                                    const struct fc_hash *participant,
-                                                    const struct fc_entry *entry, bool *withholds);
+enum fc_err fc_derived_source_withholds(struct fc_replica *source,
+                                        const struct fc_hash *participant,
+                                        const struct fc_entry *entry, bool *withholds);
 
 /* Selects entries of one participant's feed that changed after version `since`. If `wanted` is set,
  * the scan finds the existing entries whose keys it accepts. If it is NULL, the scan finds the
@@ -43,14 +42,14 @@ struct fc_change_cursor { /* the last row that was read; all zero at first */
 /* Moves `cursor` to the next entry that the scan selects, and adds the number of rows read to
  * `*rows`. Returns FC_E_MISSING at the end. If there is no such entry among the next few hundred
  * rows, moves the cursor past them and returns FC_E_AGAIN. */
-FC_MUST_USE enum fc_err fc_change_scan_next(struct fc_replica *source,
-                                            const struct fc_change_scan *scan,
-                                            struct fc_change_cursor *cursor, uint64_t *rows);
+enum fc_err fc_change_scan_next(struct fc_replica *source, const struct fc_change_scan *scan,
+                                struct fc_change_cursor *cursor, uint64_t *rows);
 
 /* Calls back for each entry of a feed's generation whose content is missing. A return other than
  * FC_OK stops and is returned. */
-FC_MUST_USE enum fc_err fc_derived_source_each_missing(
-    struct fc_replica *source, uint32_t generation,
-    enum fc_err (*each)(void *ctx, const struct fc_hash *key_hash), void *ctx);
+enum fc_err fc_derived_source_each_missing(struct fc_replica *source, uint32_t generation,
+                                           enum fc_err (*each)(void *ctx,
+                                                               const struct fc_hash *key_hash),
+                                           void *ctx);
 
 #endif

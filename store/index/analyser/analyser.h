@@ -73,26 +73,26 @@ struct fc_analyser {
     struct fc_words_known words_known;
 };
 
-FC_MUST_USE enum fc_err fc_analyser_create(struct fc_analyser **analyser);
+enum fc_err fc_analyser_create(struct fc_analyser **analyser);
 void fc_analyser_destroy(struct fc_analyser *analyser); /* NULL is fine */
 
 /* Writes an entry's terms into analyser->terms. `plain` is its decompressed content, with NULL data
  * if it has none. */
-FC_MUST_USE enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
-                                   const struct fc_entry *entry, struct fc_span plain,
-                                   struct fc_span supplement);
+enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
+                       const struct fc_entry *entry, struct fc_span plain,
+                       struct fc_span supplement);
 
 /* Like fc_analyse, for content that is compressed as in the store. A damaged frame counts as no
  * content. */
-FC_MUST_USE enum fc_err fc_analyse_frame(struct fc_analyser *analyser, uint32_t generation,
-                                         const struct fc_entry *entry, struct fc_span frame,
-                                         struct fc_span supplement);
+enum fc_err fc_analyse_frame(struct fc_analyser *analyser, uint32_t generation,
+                             const struct fc_entry *entry, struct fc_span frame,
+                             struct fc_span supplement);
 
 /* Like fc_analyse_frame, but the terms of the text tiers go unstemmed into analyser->words, so that
  * a bulk load can stem each distinct word only once. */
-FC_MUST_USE enum fc_err fc_analyse_apart(struct fc_analyser *analyser, uint32_t generation,
-                                         const struct fc_entry *entry, struct fc_span frame,
-                                         struct fc_span supplement);
+enum fc_err fc_analyse_apart(struct fc_analyser *analyser, uint32_t generation,
+                             const struct fc_entry *entry, struct fc_span frame,
+                             struct fc_span supplement);
 
 struct fc_analysed_word {
     enum fc_document_tier tier;

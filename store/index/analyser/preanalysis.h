@@ -15,16 +15,16 @@ void fc_preanalysis_destroy(struct fc_preanalysis *preanalysis); /* NULL is fine
 
 /* Submits a copy of an entry and its decompressed content. A generation's entries must be added in
  * key hash order. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_preanalysis_put(struct fc_preanalysis *preanalysis, uint32_t generation,
-                                           const struct fc_entry *entry, struct fc_span plain);
+enum fc_err fc_preanalysis_put(struct fc_preanalysis *preanalysis, uint32_t generation,
+                               const struct fc_entry *entry, struct fc_span plain);
 
 /* Takes the result for an entry. Entries must be asked for in key hash order. `row` is the entry's
  * encoded row as it is now stored. `*found` is false if there is no result, or if the row has
  * changed since the entry was submitted. `terms` is valid until the next call. Fails with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_preanalysis_take(struct fc_preanalysis *preanalysis, uint32_t generation,
-                                            const struct fc_hash *key_hash, struct fc_span row,
-                                            struct fc_team_terms *terms, bool *found);
+enum fc_err fc_preanalysis_take(struct fc_preanalysis *preanalysis, uint32_t generation,
+                                const struct fc_hash *key_hash, struct fc_span row,
+                                struct fc_team_terms *terms, bool *found);
 
 /* Discards the results of a generation. */
 void fc_preanalysis_forget(struct fc_preanalysis *preanalysis, uint32_t generation);

@@ -22,14 +22,14 @@ bool fc_read_ahead_is_full(const struct fc_read_ahead *ahead);
 
 /* Submits the entries above `after` that have not been read yet, until the queue is full.
  * `generation` is at least fc_read_ahead_generation. Returns the store's errors, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn,
-                                           uint32_t generation, const struct fc_hash *after);
+enum fc_err fc_read_ahead_read(struct fc_read_ahead *ahead, struct fc_txn *txn, uint32_t generation,
+                               const struct fc_hash *after);
 
 /* Takes the result for an entry, and drops those of earlier entries. `row` is the entry's encoded
  * row as it is now stored. `*found` is false if there is no result, or if the row has changed since
  * it was read. `terms` is valid until the next call. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_read_ahead_take(struct fc_read_ahead *ahead, uint32_t generation,
-                                           const struct fc_hash *key_hash, struct fc_span row,
-                                           struct fc_team_terms *terms, bool *found);
+enum fc_err fc_read_ahead_take(struct fc_read_ahead *ahead, uint32_t generation,
+                               const struct fc_hash *key_hash, struct fc_span row,
+                               struct fc_team_terms *terms, bool *found);
 
 #endif

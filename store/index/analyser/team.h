@@ -26,7 +26,7 @@ struct fc_team_entry {
 };
 bool fc_team_full(const struct fc_team *team); /* take until it is not */
 /* Copies; it is not full. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry);
+enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry);
 
 struct fc_team_terms {
     uint32_t doc, generation;
@@ -38,6 +38,6 @@ struct fc_team_terms {
 };
 /* Of the entry that was put first among those within; waits for it. FC_E_MISSING: there is none;
  * FC_E_NOMEM; FC_E_CORRUPT for a row that is none. */
-FC_MUST_USE enum fc_err fc_team_take(struct fc_team *team, struct fc_team_terms *terms);
+enum fc_err fc_team_take(struct fc_team *team, struct fc_team_terms *terms);
 
 #endif

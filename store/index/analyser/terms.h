@@ -90,7 +90,7 @@ struct fc_terms {
 };
 
 /* Decodes the header; `out->items` points into `row`. Fails with FC_E_CORRUPT. */
-FC_MUST_USE enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out);
+enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out);
 
 /* Encodes the header. */
 void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms);

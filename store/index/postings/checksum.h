@@ -16,10 +16,9 @@ struct fc_index_sums {
 /* Computes the sums from all rows of the index, which must be ready. Returns FC_E_CORRUPT if the
  * rows are inconsistent: a document is missing, or the dictionary has the wrong tiers, chunks or
  * row count for a word. */
-FC_MUST_USE enum fc_err fc_index_sum_actual(struct fc_replica *replica, struct fc_index_sums *sums);
+enum fc_err fc_index_sum_actual(struct fc_replica *replica, struct fc_index_sums *sums);
 
 /* Computes the sums that the index should have, by reading all entries. */
-FC_MUST_USE enum fc_err fc_index_sum_expected(struct fc_replica *replica,
-                                              struct fc_index_sums *sums);
+enum fc_err fc_index_sum_expected(struct fc_replica *replica, struct fc_index_sums *sums);
 
 #endif

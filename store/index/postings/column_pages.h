@@ -17,10 +17,10 @@ enum { FC_COLUMN_PAGE_BYTES = 4 * FC_COLUMN_PAGE };
 const uint8_t *fc_column_page_values(struct fc_span row, uint8_t scratch[FC_COLUMN_PAGE_BYTES]);
 
 /* Reads one document's value. Returns FC_E_CORRUPT if the row is malformed. */
-FC_MUST_USE enum fc_err fc_column_page_value(struct fc_span row, uint32_t doc, uint32_t *value);
+enum fc_err fc_column_page_value(struct fc_span row, uint32_t doc, uint32_t *value);
 
 /* Writes or deletes the row. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_column_page_put(struct fc_index *index, const struct fc_index_key *key,
-                                           const uint8_t values[FC_COLUMN_PAGE_BYTES]);
+enum fc_err fc_column_page_put(struct fc_index *index, const struct fc_index_key *key,
+                               const uint8_t values[FC_COLUMN_PAGE_BYTES]);
 
 #endif

@@ -38,20 +38,20 @@ void fc_docs_list_all(const struct fc_docs *docs, uint32_t *out);
 
 /* The value a chunk is kept as: numbers, runs or bits, whichever is shortest. Appends. All numbers
  * of the set must be of that chunk, and there must be one. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_docs_pack(const struct fc_docs *docs, uint32_t chunk,
-                                     struct fc_buf *out);
+enum fc_err fc_docs_pack(const struct fc_docs *docs, uint32_t chunk,
+                         struct fc_buf *out);
 /* The same of the last 16 bits of numbers, in order and each once, or laid open. */
-FC_MUST_USE enum fc_err fc_docs_pack_list(const uint16_t *list, size_t count, struct fc_buf *out);
+enum fc_err fc_docs_pack_list(const uint16_t *list, size_t count, struct fc_buf *out);
 struct fc_docs_bits;
-FC_MUST_USE enum fc_err fc_docs_pack_bits(const struct fc_docs_bits *bits, struct fc_buf *out);
+enum fc_err fc_docs_pack_bits(const struct fc_docs_bits *bits, struct fc_buf *out);
 /* Adds what a value holds. FC_E_CORRUPT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_docs_unpack(struct fc_docs *docs, uint32_t chunk, struct fc_span value);
+enum fc_err fc_docs_unpack(struct fc_docs *docs, uint32_t chunk, struct fc_span value);
 
 /* What a value is after numbers of that chunk are taken out and others put in; `value` may be
  * empty. Appends; nothing when no number is left. FC_E_CORRUPT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_docs_patch(uint32_t chunk, struct fc_span value, const uint32_t *out,
-                                      size_t out_count, const uint32_t *in, size_t in_count,
-                                      struct fc_buf *patched);
+enum fc_err fc_docs_patch(uint32_t chunk, struct fc_span value, const uint32_t *out,
+                          size_t out_count, const uint32_t *in, size_t in_count,
+                          struct fc_buf *patched);
 
 /* One chunk of a set laid open, to count many values against. */
 enum { FC_DOCS_FEW = 256 };
@@ -62,17 +62,17 @@ struct fc_docs_bits {
 };
 void fc_docs_open(const struct fc_docs *docs, uint32_t chunk, struct fc_docs_bits *bits);
 /* Adds what a value holds; and takes all over into a set. FC_E_CORRUPT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_docs_bits_add(struct fc_docs_bits *bits, struct fc_span value);
-FC_MUST_USE enum fc_err fc_docs_take(struct fc_docs *docs, uint32_t chunk,
-                                     const struct fc_docs_bits *bits);
+enum fc_err fc_docs_bits_add(struct fc_docs_bits *bits, struct fc_span value);
+enum fc_err fc_docs_take(struct fc_docs *docs, uint32_t chunk,
+                         const struct fc_docs_bits *bits);
 /* Like fc_docs_unpack, for the numbers that are also in one of `sets`. */
-FC_MUST_USE enum fc_err fc_docs_unpack_within(struct fc_docs *docs, uint32_t chunk,
-                                              struct fc_span value,
-                                              const struct fc_docs_bits *const *sets,
-                                              size_t set_count);
+enum fc_err fc_docs_unpack_within(struct fc_docs *docs, uint32_t chunk,
+                                  struct fc_span value,
+                                  const struct fc_docs_bits *const *sets,
+                                  size_t set_count);
 /* How many numbers a value has in common with it. FC_E_CORRUPT. */
-FC_MUST_USE enum fc_err fc_docs_common(const struct fc_docs_bits *bits, struct fc_span value,
-                                       uint32_t *count);
+enum fc_err fc_docs_common(const struct fc_docs_bits *bits, struct fc_span value,
+                           uint32_t *count);
 /* The first chunk from `from` on that a set has numbers in; UINT32_MAX: there is none. */
 uint32_t fc_docs_chunk(const struct fc_docs *docs, uint32_t from);
 

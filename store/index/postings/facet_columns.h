@@ -65,24 +65,22 @@ static inline const uint8_t *fc_facet_columns_doc(struct fc_span row, uint32_t d
 
 /* Finds the list for a code of FC_FACET_COLUMNS_FAR or more. `*numbers` points into the row, and
  * has 4 bytes per number. Returns FC_E_CORRUPT if the list is malformed. */
-FC_MUST_USE enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code,
-                                              struct fc_span *numbers);
+enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code, struct fc_span *numbers);
 
 /* Resets `page` to an empty page for writing. Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_facet_columns_clear(struct fc_buf *page, unsigned scale);
+enum fc_err fc_facet_columns_clear(struct fc_buf *page, unsigned scale);
 
 /* Sets one document's values for a facet. Returns FC_E_BOUND if the page needs a larger scale, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned facet,
-                                             const uint32_t *numbers, size_t count);
+enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned facet,
+                                 const uint32_t *numbers, size_t count);
 
 /* Makes the row of a finished page: sparse if it has few documents, and empty if it has none. */
 void fc_facet_columns_pack(struct fc_buf *page);
 
 /* Changes the `state` facet of a document that is already in the columns. Needs the write
  * transaction. */
-FC_MUST_USE enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint32_t doc,
-                                                   enum fc_status status);
+enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint32_t doc, enum fc_status status);
 
 /* -- values' numbers ----------------------------------------------------------------------------*/
 
@@ -90,13 +88,13 @@ FC_MUST_USE enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint3
 struct fc_index_key fc_value_key_number(unsigned facet, uint32_t number);
 
 /* Finds the highest number among the facet's values, or 0 if it has none. */
-FC_MUST_USE enum fc_err fc_value_last_number(struct fc_txn *txn, unsigned facet, uint32_t *number);
+enum fc_err fc_value_last_number(struct fc_txn *txn, unsigned facet, uint32_t *number);
 
 /* Maintains the number of a facet's value, and returns it in `*number`. The documents that have a
  * value are listed in one or more FACET rows, and the value keeps its number while any of those
  * exists. Call this when such a row changes: `had` and `has` say whether the row exists before and
  * after. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span value,
-                                      bool had, bool has, uint32_t *number);
+enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span value, bool had,
+                          bool has, uint32_t *number);
 
 #endif

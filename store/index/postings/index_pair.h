@@ -9,17 +9,17 @@
 #include "store/core/replica/replica.h"
 
 /* Starts a second index, to be cleared and filled. The active index must be complete. */
-FC_MUST_USE enum fc_err fc_indexes_begin_next(struct fc_replica *replica);
+enum fc_err fc_indexes_begin_next(struct fc_replica *replica);
 
 /* Activates the second index, which must be complete, and retires the first for clearing. */
 void fc_indexes_change_places(struct fc_replica *replica);
 
 /* Discards the second index once it needs no more work. */
-FC_MUST_USE enum fc_err fc_indexes_end_second(struct fc_replica *replica);
+enum fc_err fc_indexes_end_second(struct fc_replica *replica);
 
 /* Discards both indexes, and starts a single empty one. Set `complete` only for an empty store: the
  * index is then ready at once. Otherwise it is stale, and has to be rebuilt. */
-FC_MUST_USE enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);
+enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);
 
 /* Frees the second index, if there is one, without changing the store. */
 void fc_indexes_drop_second(struct fc_replica *replica);

@@ -24,33 +24,32 @@ void fc_held_names_finish(struct fc_held_names *names);
 
 /* Finds the name among a document's encoded terms, and buffers its row. Returns FC_E_NOMEM on
  * failure. */
-FC_MUST_USE enum fc_err fc_held_names_add(struct fc_held_names *names, uint32_t doc,
-                                          struct fc_span terms);
+enum fc_err fc_held_names_add(struct fc_held_names *names, uint32_t doc, struct fc_span terms);
 void fc_held_names_sort(struct fc_held_names *names);
 
 /* Writes up to `rows_max` rows. Sets `*more` if rows remain, and otherwise empties `names`. Needs
  * the write transaction. */
-FC_MUST_USE enum fc_err fc_held_names_write(struct fc_held_names *names, struct fc_index *index,
-                                            uint32_t rows_max, bool *more);
+enum fc_err fc_held_names_write(struct fc_held_names *names, struct fc_index *index,
+                                uint32_t rows_max, bool *more);
 
 /* -- bulk.c ------------------------------------------------------------------------------------ */
 
 /* A bulk writer buffers many documents, so that it writes each index row once. */
 struct fc_bulk;
-FC_MUST_USE enum fc_err fc_bulk_create(struct fc_index *index, struct fc_bulk **bulk);
+enum fc_err fc_bulk_create(struct fc_index *index, struct fc_bulk **bulk);
 void fc_bulk_destroy(struct fc_bulk *bulk); /* NULL is fine */
 
 /* Buffers up to `max` entries of a staged or filling generation that are not indexed yet. Stops
  * early if the buffer is full, or if no entry is left, which sets `*done`. Follow it with
  * fc_bulk_write. */
-FC_MUST_USE enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, uint32_t max,
-                                    uint32_t *added, bool *done);
+enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, uint32_t max, uint32_t *added,
+                        bool *done);
 
 /* Collects one entry as the next document, unless it is being deleted. Write when the buffer is
  * full. */
-FC_MUST_USE enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry);
+enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry);
 /* Writes everything that is buffered to the index. */
-FC_MUST_USE enum fc_err fc_bulk_write(struct fc_bulk *bulk);
+enum fc_err fc_bulk_write(struct fc_bulk *bulk);
 
 /* Switches to rebuild mode. A rebuild spans many transactions, and should not rewrite the rows of
  * common words in each. Words and names therefore stay in the buffer until it is full, while
@@ -62,18 +61,17 @@ void fc_bulk_for_rebuild(struct fc_bulk *bulk, struct fc_read_ahead *ahead,
                          struct fc_held_names *names);
 bool fc_bulk_full(const struct fc_bulk *bulk);
 /* In rebuild mode, writes what is buffered except for the words and names. */
-FC_MUST_USE enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk);
+enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk);
 
 /* Sorts the words. It does not use the index, so it may run on another thread. */
-FC_MUST_USE enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk, struct fc_stemmer *stemmer);
+enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk, struct fc_stemmer *stemmer);
 /* Writes up to `words_max` of the sorted words, and sets `*more` if some remain. */
-FC_MUST_USE enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more);
+enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more);
 
 /* Restores a rebuild's buffers after a restart or an abort has lost them. It buffers the words and
  * names of up to `max` documents, starting at number `*doc` and stopping before `end`, and advances
  * `*doc` past them. */
-FC_MUST_USE enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint32_t end,
-                                       uint32_t max);
+enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint32_t end, uint32_t max);
 
 /* -- doc_pages.c ------------------------------------------------------------------------------- */
 
@@ -88,17 +86,16 @@ struct fc_doc_pages {
 };
 
 /* Adds a document with these encoded terms. */
-FC_MUST_USE enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
-                                         uint32_t generation, uint32_t doc,
-                                         const struct fc_hash *key_hash, struct fc_span terms);
+enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
+                             uint32_t generation, uint32_t doc, const struct fc_hash *key_hash,
+                             struct fc_span terms);
 
 /* Removes a document, except for its ENTRY row, which is left to the caller. */
-FC_MUST_USE enum fc_err fc_doc_pages_remove(struct fc_doc_pages *pages, struct fc_index *index,
-                                            uint32_t doc);
+enum fc_err fc_doc_pages_remove(struct fc_doc_pages *pages, struct fc_index *index, uint32_t doc);
 
 /* Writes the open page. Call it within the transaction, before anything else reads or writes
  * documents. */
-FC_MUST_USE enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *index);
+enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *index);
 
 /* -- rebuild_batches.c ------------------------------------------------------------------------- */
 
@@ -120,25 +117,24 @@ struct fc_fill_step {
 
 /* Deletes a batch of the index's rows, and sets `*more` if rows remain. This function and the next
  * four need the write transaction. */
-FC_MUST_USE enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step,
-                                       bool *more);
+enum fc_err fc_index_clear(struct fc_index *index, struct fc_fill_step *step, bool *more);
 
 /* Begins to fill an index that has been cleared. `epoch` is a number that tells this index from all
  * others. The caller must register all generations in the same transaction, with the next two
  * functions. */
-FC_MUST_USE enum fc_err fc_index_fill_begin(struct fc_index *index, uint64_t epoch);
+enum fc_err fc_index_fill_begin(struct fc_index *index, uint64_t epoch);
 
 /* Registers a feed's current generation. `aside` says that the feed is set aside, and so hidden. */
-FC_MUST_USE enum fc_err fc_index_fill_feed(struct fc_index *index, uint32_t generation,
-                                           const struct fc_hash *participant,
-                                           const struct fc_ledger *ledger, bool aside);
+enum fc_err fc_index_fill_feed(struct fc_index *index, uint32_t generation,
+                               const struct fc_hash *participant, const struct fc_ledger *ledger,
+                               bool aside);
 
 /* Registers the generation of a full sync that has staged `entries` entries so far. */
-FC_MUST_USE enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t generation,
-                                           const struct fc_hash *participant, uint64_t entries);
+enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t generation,
+                               const struct fc_hash *participant, uint64_t entries);
 
 /* Indexes the next entries; index->filling is set if there are more. */
-FC_MUST_USE enum fc_err fc_index_fill(struct fc_index *index, struct fc_fill_step *step);
+enum fc_err fc_index_fill(struct fc_index *index, struct fc_fill_step *step);
 
 /* Whether the rebuild has nothing to write because another thread is still sorting the buffered
  * words. That happens only after a batch whose `has_time` was set. Needs no transaction. */
@@ -156,13 +152,13 @@ bool fc_purge_row_fits(const struct fc_index *index, const struct fc_entry *old)
 
 /* Queues a document for purging like fc_index_purge_later, but stores its entry and content instead
  * of its terms. Overwrites `scratch`. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32_t doc,
-                                         const struct fc_entry *old, struct fc_span frame,
-                                         struct fc_buf *scratch);
+enum fc_err fc_purge_row_put(struct fc_index *index, uint32_t generation, uint32_t doc,
+                             const struct fc_entry *old, struct fc_span frame,
+                             struct fc_buf *scratch);
 
 /* Replaces `*row`, a PURGED row of either form, with its terms. They are valid until the index's
  * analyser is used again. Returns FC_E_CORRUPT or FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row);
+enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row);
 
 /* -- purge_steps.c ----------------------------------------------------------------------------- */
 

@@ -22,8 +22,8 @@ bool fc_lexicon_full(const struct fc_lexicon *lexicon); /* close it and forget *
 
 /* The words of document `low` of the chunk, a greater one than the last, as fc_analyse_apart writes
  * them. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_lexicon_add(struct fc_lexicon *lexicon, uint16_t low,
-                                       struct fc_span words);
+enum fc_err fc_lexicon_add(struct fc_lexicon *lexicon, uint16_t low,
+                           struct fc_span words);
 
 struct fc_lexicon_row { /* spans live until the next call */
     enum fc_document_tier tier;
@@ -32,8 +32,8 @@ struct fc_lexicon_row { /* spans live until the next call */
     uint32_t count;
 };
 /* Works the rows out; nothing is taken after that. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_lexicon_close(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer,
-                                         uint32_t *rows);
+enum fc_err fc_lexicon_close(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer,
+                             uint32_t *rows);
 /* By tier, then by term, as keys of postings are ordered. */
 void fc_lexicon_row(struct fc_lexicon *lexicon, uint32_t number, struct fc_lexicon_row *row);
 /* Its tier and term alone. */

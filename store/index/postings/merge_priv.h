@@ -55,29 +55,29 @@ struct fc_merge {
 };
 
 /* [w] Takes deleted documents out, `rows` of them. `*more`: some are left. */
-FC_MUST_USE enum fc_err fc_index_merge_purged(struct fc_index *index, uint32_t rows, bool *more);
-FC_MUST_USE enum fc_err fc_index_merge_pending(struct fc_index *index); /* [w] all of them */
-FC_MUST_USE enum fc_err fc_index_has_purged(struct fc_index *index, bool *any);
+enum fc_err fc_index_merge_purged(struct fc_index *index, uint32_t rows, bool *more);
+enum fc_err fc_index_merge_pending(struct fc_index *index); /* [w] all of them */
+enum fc_err fc_index_has_purged(struct fc_index *index, bool *any);
 
 /* Notes rows of one kind until the merge is full. */
-FC_MUST_USE enum fc_err fc_merge_gather(struct fc_merge *merge, uint8_t kind);
+enum fc_err fc_merge_gather(struct fc_merge *merge, uint8_t kind);
 /* What a row says. */
-FC_MUST_USE enum fc_err fc_merge_note_row(struct fc_merge *merge, uint32_t doc, struct fc_span row,
-                                          uint8_t kind);
+enum fc_err fc_merge_note_row(struct fc_merge *merge, uint32_t doc, struct fc_span row,
+                              uint8_t kind);
 bool fc_merge_full(const struct fc_merge *merge);
-FC_MUST_USE enum fc_err fc_merge_write_all(struct fc_merge *merge);
+enum fc_err fc_merge_write_all(struct fc_merge *merge);
 /* The same in parts: sort, write terms any number of times, then write the rest. Writing terms adds
  * an estimate to `*bytes`, and stops at `bytes_max` or when none are left. */
-FC_MUST_USE enum fc_err fc_merge_sort(struct fc_merge *merge);
-FC_MUST_USE enum fc_err fc_merge_write_terms(struct fc_merge *merge, uint64_t bytes_max,
-                                             uint64_t *bytes);
-FC_MUST_USE enum fc_err fc_merge_write_rest(struct fc_merge *merge);
+enum fc_err fc_merge_sort(struct fc_merge *merge);
+enum fc_err fc_merge_write_terms(struct fc_merge *merge, uint64_t bytes_max,
+                                 uint64_t *bytes);
+enum fc_err fc_merge_write_rest(struct fc_merge *merge);
 /* Rewrites, where that is worthwhile, the word prefixes of the chunks that the merge has changed,
  * and of the last full one. */
-FC_MUST_USE enum fc_err fc_merge_settle_prefixes(const struct fc_merge *merge);
+enum fc_err fc_merge_settle_prefixes(const struct fc_merge *merge);
 /* `docs` by number. */
-FC_MUST_USE enum fc_err fc_merge_write_facet_columns(struct fc_merge *merge,
-                                                     const struct fc_merge_doc *docs, size_t count);
+enum fc_err fc_merge_write_facet_columns(struct fc_merge *merge,
+                                         const struct fc_merge_doc *docs, size_t count);
 void fc_merge_forget(struct fc_merge *merge); /* what was gathered */
 void fc_merge_finish(struct fc_merge *merge);
 

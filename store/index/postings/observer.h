@@ -32,6 +32,6 @@ uint32_t fc_replica_unmerged(const struct fc_replica *replica);
 
 /* Merges the excess of unmerged entries, or all of them if `all` is set, and indexes what full
  * syncs have staged. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all);
+enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all);
 
 #endif

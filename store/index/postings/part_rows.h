@@ -16,23 +16,20 @@ struct fc_part_row {
 struct fc_part_row fc_part_row_of(const struct fc_entry *part);
 
 /* Decodes a row's key. Returns FC_E_CORRUPT if it is not that of a part row. */
-FC_MUST_USE enum fc_err fc_part_row_parse(struct fc_span key, uint32_t *generation,
-                                          struct fc_part_row *out);
+enum fc_err fc_part_row_parse(struct fc_span key, uint32_t *generation, struct fc_part_row *out);
 
 /* These need the write transaction. The row may exist already, or be gone. */
-FC_MUST_USE enum fc_err fc_part_row_put(struct fc_index *index, uint32_t generation,
-                                        const struct fc_entry *part);
-FC_MUST_USE enum fc_err fc_part_row_delete(struct fc_index *index, uint32_t generation,
-                                           const struct fc_entry *part);
+enum fc_err fc_part_row_put(struct fc_index *index, uint32_t generation,
+                            const struct fc_entry *part);
+enum fc_err fc_part_row_delete(struct fc_index *index, uint32_t generation,
+                               const struct fc_entry *part);
 
 /* Deletes at most `*left` rows of a generation, and subtracts their number. */
-FC_MUST_USE enum fc_err fc_part_rows_purge(struct fc_index *index, uint32_t generation,
-                                           uint32_t *left);
+enum fc_err fc_part_rows_purge(struct fc_index *index, uint32_t generation, uint32_t *left);
 
 /* Appends a `struct fc_part_row` to `rows` for up to `max` parts of the generation, in order.
  * Starts behind `after`, or at the first part if that is NULL. `txn` comes from fc_index_view. */
-FC_MUST_USE enum fc_err fc_part_rows_read(struct fc_txn *txn, uint32_t generation,
-                                          const struct fc_part_row *after, size_t max,
-                                          struct fc_buf *rows);
+enum fc_err fc_part_rows_read(struct fc_txn *txn, uint32_t generation,
+                              const struct fc_part_row *after, size_t max, struct fc_buf *rows);
 
 #endif

@@ -18,10 +18,10 @@ static inline bool fc_index_waits(const struct fc_index_generation *generation,
     return (generation->state == FC_GENERATION_STAGED || generation->filling) &&
            fc_hash_cmp(key_hash, &generation->upto) > 0;
 }
-FC_MUST_USE enum fc_err fc_index_generation_put(struct fc_index *index, uint32_t generation,
-                                                const struct fc_index_generation *row);
+enum fc_err fc_index_generation_put(struct fc_index *index, uint32_t generation,
+                                    const struct fc_index_generation *row);
 /* Makes a full page of a row. FC_E_CORRUPT. */
-FC_MUST_USE enum fc_err fc_index_doc_page_expand(struct fc_span row, uint8_t page[FC_DOC_PAGE_BYTES]);
+enum fc_err fc_index_doc_page_expand(struct fc_span row, uint8_t page[FC_DOC_PAGE_BYTES]);
 /* The row for a full page: the page itself, or a sparse row in `scratch`. Empty without documents. */
 struct fc_span fc_index_doc_page_row(const uint8_t page[FC_DOC_PAGE_BYTES],
                                      uint8_t scratch[FC_DOC_PAGE_BYTES]);
@@ -29,19 +29,19 @@ struct fc_span fc_index_doc_page_row(const uint8_t page[FC_DOC_PAGE_BYTES],
 void fc_index_doc_write(uint8_t page[FC_DOC_PAGE_BYTES], uint32_t doc,
                         const struct fc_index_doc *entry);
 /* A merge is to take a document that said this out of the bitmaps. */
-FC_MUST_USE enum fc_err fc_index_purge_later(struct fc_index *index, uint32_t doc,
-                                             struct fc_span terms);
+enum fc_err fc_index_purge_later(struct fc_index *index, uint32_t doc,
+                                 struct fc_span terms);
 /* Writes a chunk of documents, or deletes the row when there are none. */
-FC_MUST_USE enum fc_err fc_index_docs_put(struct fc_index *index, const struct fc_index_key *key,
-                                          uint32_t chunk, const struct fc_docs *docs);
+enum fc_err fc_index_docs_put(struct fc_index *index, const struct fc_index_key *key,
+                              uint32_t chunk, const struct fc_docs *docs);
 /* Such documents are not found any more, whatever postings say. */
-FC_MUST_USE enum fc_err fc_index_docs_hide(struct fc_index *index, uint32_t generation,
-                                           const uint32_t *docs, size_t count);
-FC_MUST_USE enum fc_err fc_word_places_put(struct fc_index *index, struct fc_span word,
-                                           const struct fc_word_places *places);
+enum fc_err fc_index_docs_hide(struct fc_index *index, uint32_t generation,
+                               const uint32_t *docs, size_t count);
+enum fc_err fc_word_places_put(struct fc_index *index, struct fc_span word,
+                               const struct fc_word_places *places);
 /* The same of words in order, before there are postings. */
-FC_MUST_USE enum fc_err fc_word_places_append(struct fc_index *index, struct fc_span word,
-                                              const struct fc_word_places *places);
+enum fc_err fc_word_places_append(struct fc_index *index, struct fc_span word,
+                                  const struct fc_word_places *places);
 
 /* Whether an entry with this key has a document in the index. Parts, restricted offers, groups and
  * reading keys have none. */
@@ -51,7 +51,7 @@ static inline bool fc_index_takes(struct fc_span key)
 }
 
 /* [w] Indexes the postponed entries. */
-FC_MUST_USE enum fc_err fc_index_add_postponed(struct fc_index *index);
+enum fc_err fc_index_add_postponed(struct fc_index *index);
 
 static inline void fc_index_drop_filler(struct fc_index *index)
 {

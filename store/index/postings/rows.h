@@ -119,17 +119,16 @@ struct fc_index_key fc_index_key_provider(struct fc_span provider);
 struct fc_index_key fc_index_key_name(struct fc_span name, uint32_t doc);
 
 /* Returns FC_E_MISSING if there is no such row. */
-FC_MUST_USE enum fc_err fc_index_row_get(struct fc_txn *txn, const struct fc_index_key *key,
-                                         struct fc_span *row);
-FC_MUST_USE enum fc_err fc_index_row_put(struct fc_index *index, const struct fc_index_key *key,
-                                         struct fc_span row);
+enum fc_err fc_index_row_get(struct fc_txn *txn, const struct fc_index_key *key,
+                             struct fc_span *row);
+enum fc_err fc_index_row_put(struct fc_index *index, const struct fc_index_key *key,
+                             struct fc_span row);
 
 /* Succeeds even if there is no such row. */
-FC_MUST_USE enum fc_err fc_index_row_del(struct fc_index *index, const struct fc_index_key *key);
-FC_MUST_USE enum fc_err fc_index_generation_parse(struct fc_span row,
-                                                  struct fc_index_generation *out);
-FC_MUST_USE enum fc_err fc_index_generation_get(struct fc_txn *txn, uint32_t generation,
-                                                struct fc_index_generation *out);
+enum fc_err fc_index_row_del(struct fc_index *index, const struct fc_index_key *key);
+enum fc_err fc_index_generation_parse(struct fc_span row, struct fc_index_generation *out);
+enum fc_err fc_index_generation_get(struct fc_txn *txn, uint32_t generation,
+                                    struct fc_index_generation *out);
 
 /* Sets `contested` and `seen_max` in `row` from the participant's standing in the ledger. `aside`
  * says that the feed is set aside, which hides all its entries. */
@@ -153,36 +152,33 @@ struct fc_index_key fc_index_key_page(uint32_t doc);
 
 /* Reads a document from its DOCS row, into which `out->name` points. Returns FC_E_MISSING if the
  * slot is empty, or FC_E_CORRUPT. */
-FC_MUST_USE enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc,
-                                           struct fc_index_doc *out);
+enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc, struct fc_index_doc *out);
 /* The same for the members `name` and `written` alone. */
-FC_MUST_USE enum fc_err fc_index_doc_name(struct fc_span row, uint32_t doc, struct fc_span *name,
-                                          bool *written);
+enum fc_err fc_index_doc_name(struct fc_span row, uint32_t doc, struct fc_span *name,
+                              bool *written);
 void fc_index_doc_prefetch(struct fc_span row, uint32_t doc);
 
-FC_MUST_USE enum fc_err fc_index_doc_get(struct fc_txn *txn, uint32_t doc,
-                                         struct fc_index_doc *out);
+enum fc_err fc_index_doc_get(struct fc_txn *txn, uint32_t doc, struct fc_index_doc *out);
 
 /* Finds an entry's document number. Returns FC_E_MISSING if the entry is not indexed. */
-FC_MUST_USE enum fc_err fc_index_doc_find(struct fc_txn *txn, uint32_t generation,
-                                          const struct fc_hash *key_hash, uint32_t *doc);
+enum fc_err fc_index_doc_find(struct fc_txn *txn, uint32_t generation,
+                              const struct fc_hash *key_hash, uint32_t *doc);
 
 /* Adds a row's documents to `docs`. A missing row counts as empty. */
-FC_MUST_USE enum fc_err fc_index_docs_get(struct fc_txn *txn, const struct fc_index_key *key,
-                                          uint32_t chunk, struct fc_docs *docs);
+enum fc_err fc_index_docs_get(struct fc_txn *txn, const struct fc_index_key *key, uint32_t chunk,
+                              struct fc_docs *docs);
 
 /* Adds `docs` to a row if `on` is set, and otherwise removes them. There must be at least one, and
  * all in the same chunk. */
-FC_MUST_USE enum fc_err fc_index_docs_patch(struct fc_index *index, const struct fc_index_key *key,
-                                            const uint32_t *docs, size_t count, bool on);
+enum fc_err fc_index_docs_patch(struct fc_index *index, const struct fc_index_key *key,
+                                const uint32_t *docs, size_t count, bool on);
 
 /* Adds to `docs` the documents of all rows whose key is `prefix` followed by a chunk number. */
-FC_MUST_USE enum fc_err fc_index_docs_read(struct fc_kv_cursor *cursor, struct fc_span prefix,
-                                           struct fc_docs *docs);
+enum fc_err fc_index_docs_read(struct fc_kv_cursor *cursor, struct fc_span prefix,
+                               struct fc_docs *docs);
 
 /* Like fc_index_docs_read, but opens its own cursor. */
-FC_MUST_USE enum fc_err fc_index_docs_all(struct fc_txn *txn, struct fc_span prefix,
-                                          struct fc_docs *docs);
+enum fc_err fc_index_docs_all(struct fc_txn *txn, struct fc_span prefix, struct fc_docs *docs);
 
 /* A dictionary entry: the tiers and chunks in which a word has POSTINGS rows, so that a search can
  * skip the others. A bit may stay set after its row is deleted, as long as any row has the word. */
@@ -198,8 +194,7 @@ static inline uint64_t fc_word_chunk(uint32_t chunk)
     return 1ull << (chunk & 63);
 }
 
-FC_MUST_USE enum fc_err fc_word_places_parse(struct fc_span row, struct fc_word_places *out);
-FC_MUST_USE enum fc_err fc_word_places_get(struct fc_txn *txn, struct fc_span word,
-                                           struct fc_word_places *out);
+enum fc_err fc_word_places_parse(struct fc_span row, struct fc_word_places *out);
+enum fc_err fc_word_places_get(struct fc_txn *txn, struct fc_span word, struct fc_word_places *out);
 
 #endif

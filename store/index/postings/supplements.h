@@ -12,15 +12,14 @@
 #include "store/index/postings/priv.h"
 
 /* Reads an entry's supplement. `*out` is borrowed from the store, and is empty if there is none. */
-FC_MUST_USE enum fc_err fc_supplement_get(struct fc_txn *txn, uint32_t generation,
-                                          const struct fc_hash *key_hash, struct fc_span *out);
+enum fc_err fc_supplement_get(struct fc_txn *txn, uint32_t generation,
+                              const struct fc_hash *key_hash, struct fc_span *out);
 
 /* Stores a supplement, or deletes the row if it is empty. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_supplement_put(struct fc_index *index, uint32_t generation,
-                                          const struct fc_hash *key_hash,
-                                          struct fc_span supplement);
+enum fc_err fc_supplement_put(struct fc_index *index, uint32_t generation,
+                              const struct fc_hash *key_hash, struct fc_span supplement);
 
 /* Verifies all rows. Returns FC_E_CORRUPT if one is malformed or has no document. */
-FC_MUST_USE enum fc_err fc_supplements_check(struct fc_txn *txn);
+enum fc_err fc_supplements_check(struct fc_txn *txn);
 
 #endif

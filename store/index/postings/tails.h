@@ -32,11 +32,11 @@ struct fc_index_key fc_tail_postings_key(struct fc_span tail_key);
 
 /* Reads the tail of the row with this key and value. `*tail` is borrowed from the store, and is
  * empty if there is none. */
-FC_MUST_USE enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span row,
-                                    struct fc_span *tail);
+enum fc_err fc_tail_get(struct fc_txn *txn, struct fc_span key, struct fc_span row,
+                        struct fc_span *tail);
 
 /* Finds the first chunk that has tails, or UINT32_MAX if none has. */
-FC_MUST_USE enum fc_err fc_tails_first_chunk(struct fc_txn *txn, uint32_t *chunk);
+enum fc_err fc_tails_first_chunk(struct fc_txn *txn, uint32_t *chunk);
 
 /* A change to a set of documents, within one chunk. */
 struct fc_docs_change {
@@ -47,12 +47,11 @@ struct fc_docs_change {
 
 /* Applies a change to a row of documents, or to its tail. `row` is the stored value, or empty if
  * there is none. Sets `*remains` if the row exists afterwards. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key,
-                                      struct fc_span row, const struct fc_docs_change *change,
-                                      bool *remains);
+enum fc_err fc_tail_patch(struct fc_index *index, struct fc_span key, struct fc_span row,
+                          const struct fc_docs_change *change, bool *remains);
 
 /* Merges a batch of the tails in full chunks, so that searches need not look for any there. Sets
  * `*more` if some may be left. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_tails_merge_old(struct fc_index *index, bool *more);
+enum fc_err fc_tails_merge_old(struct fc_index *index, bool *more);
 
 #endif

@@ -34,20 +34,19 @@ struct fc_index_key fc_verdict_key_chunk(struct fc_index_key prefix, uint32_t ch
 
 /* Drops the verdict on a main entry, because one of its parts (store/core/record/part.h) changes.
  * Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
-                                               struct fc_span part_key);
+enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
+                                   struct fc_span part_key);
 
 /* Takes purged documents of one generation and chunk out of all rows. They are in ascending order.
  * Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_verdict_rows_purge(struct fc_index *index, uint32_t generation,
-                                              const uint32_t *docs, size_t count);
+enum fc_err fc_verdict_rows_purge(struct fc_index *index, uint32_t generation, const uint32_t *docs,
+                                  size_t count);
 
 /* Deletes up to `*left` rows with this prefix, in key order, and subtracts their number. Needs the
  * write transaction. */
-FC_MUST_USE enum fc_err fc_verdict_rows_delete(struct fc_index *index, struct fc_span prefix,
-                                               uint32_t *left);
+enum fc_err fc_verdict_rows_delete(struct fc_index *index, struct fc_span prefix, uint32_t *left);
 
 /* Verifies all rows. Returns FC_E_CORRUPT if one is malformed, or a document has two verdicts. */
-FC_MUST_USE enum fc_err fc_verdict_rows_check(struct fc_txn *txn);
+enum fc_err fc_verdict_rows_check(struct fc_txn *txn);
 
 #endif

@@ -35,12 +35,12 @@ bool fc_word_prefixes_whole(struct fc_span row);
 struct fc_index_key fc_word_prefixes_key_from(uint32_t chunk, uint8_t tier, struct fc_span prefix);
 
 /* Records how many documents were merged into a chunk, and how many were purged from it. */
-FC_MUST_USE enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t chunk,
-                                              uint32_t merged, uint32_t purged);
+enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t chunk, uint32_t merged,
+                                  uint32_t purged);
 
 /* Rewrites a chunk's prefixes if enough documents have been added or removed since the last
  * time. */
-FC_MUST_USE enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk);
+enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk);
 
 /* Does the work of fc_word_prefixes_settle over several transactions, during which no word of the
  * chunk may be purged. */
@@ -53,22 +53,21 @@ struct fc_word_prefixes_writer {
     struct fc_index_key next; /* the tier's next postings row; empty at its start */
 };
 
-FC_MUST_USE enum fc_err fc_word_prefixes_begin(struct fc_index *index, uint32_t chunk,
-                                               struct fc_word_prefixes_writer *writer);
+enum fc_err fc_word_prefixes_begin(struct fc_index *index, uint32_t chunk,
+                                   struct fc_word_prefixes_writer *writer);
 
 /* Writes the prefixes of about `rows_max` postings rows, and sets `*more` if rows remain. */
-FC_MUST_USE enum fc_err fc_word_prefixes_write_some(struct fc_index *index,
-                                                    struct fc_word_prefixes_writer *writer,
-                                                    uint32_t rows_max, bool *more);
+enum fc_err fc_word_prefixes_write_some(struct fc_index *index,
+                                        struct fc_word_prefixes_writer *writer, uint32_t rows_max,
+                                        bool *more);
 
 /* Rewrites the chunk's prefixes, if it has any, without the documents and words that were purged.
  * It is not for use during a rebuild. */
-FC_MUST_USE enum fc_err fc_word_prefixes_refresh(struct fc_index *index, uint32_t chunk);
+enum fc_err fc_word_prefixes_refresh(struct fc_index *index, uint32_t chunk);
 
 /* Verifies all prefixes against the words, and returns FC_E_CORRUPT if they differ. Deleted
  * documents, for which `gone` returns true, are ignored. */
-FC_MUST_USE enum fc_err fc_word_prefixes_check(struct fc_txn *txn,
-                                               bool (*gone)(const void *ctx, uint32_t doc),
-                                               const void *ctx);
+enum fc_err fc_word_prefixes_check(struct fc_txn *txn, bool (*gone)(const void *ctx, uint32_t doc),
+                                   const void *ctx);
 
 #endif

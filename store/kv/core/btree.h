@@ -42,17 +42,17 @@ void fc_btree_finish(struct fc_btree *tree); /* gives up its references; the tre
 struct fc_btree fc_btree_copy(const struct fc_btree *tree); /* shares everything */
 
 /* FC_E_MISSING. `value` lives until the tree changes. */
-FC_MUST_USE enum fc_err fc_btree_get(const struct fc_btree *tree, struct fc_span key,
-                                     struct fc_span *value);
+enum fc_err fc_btree_get(const struct fc_btree *tree, struct fc_span key,
+                         struct fc_span *value);
 /* The row is one of the pool's, where other trees may have put the same; or, with `alone`, the
  * tree's and its copies', which is less where no other has it. FC_E_NOMEM: the log must be undone.
  */
-FC_MUST_USE enum fc_err fc_btree_put(struct fc_btree *tree, struct fc_btree_log *log,
-                                     struct fc_pool *pool, bool alone, struct fc_span key,
-                                     struct fc_span value);
+enum fc_err fc_btree_put(struct fc_btree *tree, struct fc_btree_log *log,
+                         struct fc_pool *pool, bool alone, struct fc_span key,
+                         struct fc_span value);
 /* FC_E_MISSING; FC_E_NOMEM as with put. */
-FC_MUST_USE enum fc_err fc_btree_del(struct fc_btree *tree, struct fc_btree_log *log,
-                                     struct fc_span key);
+enum fc_err fc_btree_del(struct fc_btree *tree, struct fc_btree_log *log,
+                         struct fc_span key);
 
 /* A place in a tree that has not changed since. */
 struct fc_btree_path {
@@ -69,6 +69,6 @@ bool fc_btree_next(const struct fc_btree *tree, struct fc_btree_path *path);
 void fc_btree_row(const struct fc_btree_path *path, struct fc_span *key, struct fc_span *value);
 
 /* Walks everything; FC_E_CORRUPT when order, heights or counts do not hold. */
-FC_MUST_USE enum fc_err fc_btree_check(const struct fc_btree *tree);
+enum fc_err fc_btree_check(const struct fc_btree *tree);
 
 #endif

@@ -108,8 +108,8 @@ struct fc_btree_log {
 
 /* Room for what one change can come to; after that none of these fails but fc_btree_log_touch, for
  * which a node's slots are copied. */
-FC_MUST_USE enum fc_err fc_btree_log_reserve(struct fc_btree_log *log, unsigned height);
-FC_MUST_USE enum fc_err fc_btree_log_touch(struct fc_btree_log *log, struct fc_btree_node *node);
+enum fc_err fc_btree_log_reserve(struct fc_btree_log *log, unsigned height);
+enum fc_err fc_btree_log_touch(struct fc_btree_log *log, struct fc_btree_node *node);
 void fc_btree_log_made(struct fc_btree_log *log, struct fc_btree_node *node);
 void fc_btree_log_copied(struct fc_btree_log *log, struct fc_btree_node *node,
                          struct fc_btree_node *of);

@@ -35,27 +35,27 @@ struct fc_txn;
 struct fc_kv_cursor;
 
 /* FC_E_LOCKED when a writer is open in this process; FC_E_NOMEM; FC_E_IO; FC_E_MAP_FULL. */
-FC_MUST_USE enum fc_err fc_kv_begin(struct fc_kv *kv, bool write, struct fc_txn **txn);
+enum fc_err fc_kv_begin(struct fc_kv *kv, bool write, struct fc_txn **txn);
 /* Ends the transaction whatever it returns: FC_OK and durable, or an error and undone.
  * FC_E_FULL, FC_E_IO, FC_E_MAP_FULL (the map has been grown: do the work again). */
-FC_MUST_USE enum fc_err fc_kv_commit(struct fc_txn *txn);
+enum fc_err fc_kv_commit(struct fc_txn *txn);
 void fc_kv_abort(struct fc_txn *txn); /* NULL is fine */
 
 /* `value` points into the store: valid until the next write in this transaction, or its end.
  * FC_E_MISSING, FC_E_CORRUPT, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_kv_get(struct fc_txn *txn, enum fc_table table, struct fc_span key,
-                                  struct fc_span *value);
+enum fc_err fc_kv_get(struct fc_txn *txn, enum fc_table table, struct fc_span key,
+                      struct fc_span *value);
 /* Inserts or replaces. `key` and `value` must not point into the store. FC_E_FULL, FC_E_MAP_FULL,
  * FC_E_NOMEM, FC_E_IO, FC_E_BOUND, FC_E_ARG. After an error the transaction can only be aborted. */
-FC_MUST_USE enum fc_err fc_kv_put(struct fc_txn *txn, enum fc_table table, struct fc_span key,
-                                  struct fc_span value);
+enum fc_err fc_kv_put(struct fc_txn *txn, enum fc_table table, struct fc_span key,
+                      struct fc_span value);
 /* The same where the caller expects `key` to be the table's last: cheaper; falls back by itself. */
-FC_MUST_USE enum fc_err fc_kv_append(struct fc_txn *txn, enum fc_table table, struct fc_span key,
-                                     struct fc_span value);
+enum fc_err fc_kv_append(struct fc_txn *txn, enum fc_table table, struct fc_span key,
+                         struct fc_span value);
 /* FC_E_MISSING when there is none. */
-FC_MUST_USE enum fc_err fc_kv_del(struct fc_txn *txn, enum fc_table table, struct fc_span key);
+enum fc_err fc_kv_del(struct fc_txn *txn, enum fc_table table, struct fc_span key);
 /* Deletes all rows of a table. Not while a mark is set (store/kv/core/undo.h). */
-FC_MUST_USE enum fc_err fc_kv_clear(struct fc_txn *txn, enum fc_table table);
+enum fc_err fc_kv_clear(struct fc_txn *txn, enum fc_table table);
 
 /* Keys that are made when they are wanted, as often as they are: in `room`, or anywhere else. One
  * that is empty is passed over. */
@@ -70,29 +70,29 @@ void fc_kv_prefetch(struct fc_txn *txn, enum fc_table table, const struct fc_kv_
 
 /* Cursors end with their transaction or at close, whichever is first. Writes to the same table
  * in between leave a cursor where it stood by key: next goes to the least key greater. */
-FC_MUST_USE enum fc_err fc_kv_cursor_open(struct fc_txn *txn, enum fc_table table,
-                                          struct fc_kv_cursor **cursor);
+enum fc_err fc_kv_cursor_open(struct fc_txn *txn, enum fc_table table,
+                              struct fc_kv_cursor **cursor);
 void fc_kv_cursor_close(struct fc_kv_cursor *cursor);
 /* To the least key >= `key`; an empty `key` means the first of all. FC_E_MISSING past the end. */
-FC_MUST_USE enum fc_err fc_kv_seek(struct fc_kv_cursor *cursor, struct fc_span key,
-                                   struct fc_span *found, struct fc_span *value);
+enum fc_err fc_kv_seek(struct fc_kv_cursor *cursor, struct fc_span key,
+                       struct fc_span *found, struct fc_span *value);
 /* A cursor that was never moved goes to the first. FC_E_MISSING past the end. */
-FC_MUST_USE enum fc_err fc_kv_next(struct fc_kv_cursor *cursor, struct fc_span *found,
-                                   struct fc_span *value);
+enum fc_err fc_kv_next(struct fc_kv_cursor *cursor, struct fc_span *found,
+                       struct fc_span *value);
 /* To the greatest key of the table that is < `key`; an empty `key` means the last of all. */
-FC_MUST_USE enum fc_err fc_kv_seek_before(struct fc_kv_cursor *cursor, struct fc_span key,
-                                          struct fc_span *found, struct fc_span *value);
+enum fc_err fc_kv_seek_before(struct fc_kv_cursor *cursor, struct fc_span key,
+                              struct fc_span *found, struct fc_span *value);
 
 /* Reading on other threads than the store's own, one thread at a time each. What it sees is the
  * last commit at its begin. Be short: the map cannot grow while a reader is between begin and end,
  * and waits for it. Readers are closed before the store. */
 struct fc_kv_reader;
 /* FC_E_ARG: the backend is for one thread (memory). FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_kv_reader_open(struct fc_kv *kv, struct fc_kv_reader **reader);
+enum fc_err fc_kv_reader_open(struct fc_kv *kv, struct fc_kv_reader **reader);
 void fc_kv_reader_close(struct fc_kv_reader *reader); /* NULL is fine; not between begin and end */
 /* `*txn` is for fc_kv_get and cursors, until the end; it is not committed or aborted. FC_E_IO,
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_kv_reader_begin(struct fc_kv_reader *reader, struct fc_txn **txn);
+enum fc_err fc_kv_reader_begin(struct fc_kv_reader *reader, struct fc_txn **txn);
 void fc_kv_reader_end(struct fc_kv_reader *reader);
 /* From any thread, for one that is long: what it reads from here on fails with FC_E_CLOSED, until
  * its next begin. */
@@ -107,23 +107,23 @@ struct fc_kv_stat {
     uint64_t reusable_bytes; /* of those used: pages that were freed, and are written again first */
     uint64_t rows[FC_TABLE_COUNT];
 };
-FC_MUST_USE enum fc_err fc_kv_stat(struct fc_kv *kv, struct fc_kv_stat *stat);
+enum fc_err fc_kv_stat(struct fc_kv *kv, struct fc_kv_stat *stat);
 /* Makes room for a write transaction of about `bytes`, so that it does not end in FC_E_MAP_FULL.
  * No transaction may be open in this process. */
-FC_MUST_USE enum fc_err fc_kv_reserve(struct fc_kv *kv, uint64_t bytes);
+enum fc_err fc_kv_reserve(struct fc_kv *kv, uint64_t bytes);
 /* False if the disk is too full for the open write transaction. An estimate, for a caller that is
  * about to do what it cannot undo: the commit may fail even so. */
 bool fc_kv_has_space(struct fc_kv *kv);
 /* A consistent compacted copy at `path` (a new file or directory), synced. FC_E_KNOWN when there is
  * something already; FC_E_CORRUPT, and no copy, when the store is damaged; FC_E_FULL, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_kv_backup(struct fc_kv *kv, const char *path);
+enum fc_err fc_kv_backup(struct fc_kv *kv, const char *path);
 /* The same copy as bytes into a descriptor that waits, from any thread and while transactions go
  * on; only a map that has to grow waits until it is done. What went out before an error is no
  * store. */
-FC_MUST_USE enum fc_err fc_kv_copy(struct fc_kv *kv, int fd);
+enum fc_err fc_kv_copy(struct fc_kv *kv, int fd);
 /* Reads every page and row; FC_E_CORRUPT when the structure is damaged. Also on a reader's thread,
  * between its begin and end. */
-FC_MUST_USE enum fc_err fc_kv_check(struct fc_kv *kv);
+enum fc_err fc_kv_check(struct fc_kv *kv);
 void fc_kv_close(struct fc_kv *kv); /* NULL is fine */
 
 /* What a backend provides; fc_kv_* above dispatch to it. The objects begin with `ops`. */

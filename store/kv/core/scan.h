@@ -43,6 +43,6 @@ bool fc_kv_scan_next(struct fc_kv_scan *scan);
 /* Deletes the current row; an error ends the scan. Not allowed in a scan from fc_kv_scan_with. */
 void fc_kv_scan_del(struct fc_kv_scan *scan);
 /* Ends the scan, and returns its first error. It must be called even if the loop was left early. */
-FC_MUST_USE enum fc_err fc_kv_scan_end(struct fc_kv_scan *scan);
+enum fc_err fc_kv_scan_end(struct fc_kv_scan *scan);
 
 #endif

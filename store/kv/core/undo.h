@@ -10,15 +10,15 @@
 
 /* Begins a write transaction of `kv`; ends with fc_kv_commit or fc_kv_abort as any other. A write
  * that failed sticks: commit then returns its error and undoes everything. */
-FC_MUST_USE enum fc_err fc_kv_undo_begin(struct fc_kv *kv, struct fc_txn **txn);
+enum fc_err fc_kv_undo_begin(struct fc_kv *kv, struct fc_txn **txn);
 /* From here on changes can be taken back; marks do not nest. Cursors that are opened after
  * it are closed before a rollback. */
 void fc_kv_undo_mark(struct fc_txn *txn);
 /* Puts every row back as it was at the mark, and forgets the mark. After a failed write it does
  * nothing and returns that error: the transaction can only be aborted. */
-FC_MUST_USE enum fc_err fc_kv_undo_rollback(struct fc_txn *txn);
+enum fc_err fc_kv_undo_rollback(struct fc_txn *txn);
 /* Forgets the mark and keeps the changes. The error of a write that failed, now or before. */
-FC_MUST_USE enum fc_err fc_kv_undo_release(struct fc_txn *txn);
+enum fc_err fc_kv_undo_release(struct fc_txn *txn);
 /* What was begun in it cannot be finished: as after a write that failed with `err`. */
 void fc_kv_undo_spoil(struct fc_txn *txn, enum fc_err err);
 

@@ -54,8 +54,8 @@ void fc_journal_destroy(struct fc_journal *journal);
 /* Call before each commit that changes something. If `*journalled` is set, the changes are on disk,
  * and the store should commit without a sync; otherwise it must sync itself. After an error it must
  * not commit. */
-FC_MUST_USE int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes,
-                                 bool *journalled);
+[[nodiscard]] int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes,
+                                   bool *journalled);
 
 /* Call after the store has tried to commit, unless fc_journal_begin failed. */
 void fc_journal_end(struct fc_journal *journal, bool committed);
@@ -67,13 +67,13 @@ void fc_journal_end(struct fc_journal *journal, bool committed);
  * To write the batch to its own file, the store calls fc_journal_begin with no changes, commits,
  * and calls fc_journal_end. If that commit fails, the batch stays in the journal and the store may
  * try again. */
-FC_MUST_USE int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes,
-                                 bool *journalled);
+[[nodiscard]] int fc_journal_defer(struct fc_journal *journal, const struct fc_buf *changes,
+                                   bool *journalled);
 
 /* Makes the store complete without the journal: syncs it, removes the journal file and the mark,
  * and releases all pinned pages. If a batch has not been committed yet, returns EIO and puts the
  * journal into the failed state instead. */
-FC_MUST_USE int fc_journal_settle(struct fc_journal *journal);
+[[nodiscard]] int fc_journal_settle(struct fc_journal *journal);
 
 /* Whether a sync has failed, so that nothing more can be committed. The file then holds exactly
  * what was committed: destroy the journal and reopen the store. */
@@ -81,10 +81,10 @@ bool fc_journal_failed(const struct fc_journal *journal);
 
 /* Reads the journal of a store that was not closed; `contents->last` is 0 if there is none. Finish
  * `contents` even on failure. */
-FC_MUST_USE int fc_journal_read(const char *dir, struct fc_journal_left *contents);
+[[nodiscard]] int fc_journal_read(const char *dir, struct fc_journal_left *contents);
 
 /* Removes the journal file durably. Call once the store has all its commits on disk, and before any
  * other commit. */
-FC_MUST_USE int fc_journal_remove(const char *dir);
+[[nodiscard]] int fc_journal_remove(const char *dir);
 
 #endif

@@ -27,8 +27,8 @@ struct fc_overlay_row {
 /* For the writer. */
 
 /* Copies a row into the next commit. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_overlay_write(struct fc_overlay *overlay, enum fc_table table,
-                                         const struct fc_overlay_row *row);
+enum fc_err fc_overlay_write(struct fc_overlay *overlay, enum fc_table table,
+                             const struct fc_overlay_row *row);
 void fc_overlay_commit(struct fc_overlay *overlay);
 void fc_overlay_abort(struct fc_overlay *overlay);
 size_t fc_overlay_bytes(const struct fc_overlay *overlay); /* memory in use, with aborted writes */

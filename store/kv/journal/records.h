@@ -60,8 +60,7 @@ struct fc_journal_left {
 
 /* Parses a journal file, which may contain any bytes. Fails only with FC_E_NOMEM. Finish `contents`
  * even then. */
-FC_MUST_USE enum fc_err fc_journal_records_read(struct fc_span file,
-                                                struct fc_journal_left *contents);
+enum fc_err fc_journal_records_read(struct fc_span file, struct fc_journal_left *contents);
 void fc_journal_left_finish(struct fc_journal_left *contents);
 
 /* The limit for the encoded changes (changes.h) of one transaction. A larger one writes mostly

@@ -43,7 +43,7 @@ struct fc_kv_lmdb_config {
  * was written in a format this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM.
  * A store that has no room to replay its journal opens all the same, and refuses writes until there
  * is. */
-FC_MUST_USE enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv **kv);
+enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv **kv);
 
 /* Whether the store was opened as `if_read_only` allows. False for another backend. */
 bool fc_kv_lmdb_is_read_only(const struct fc_kv *kv);
@@ -53,25 +53,25 @@ bool fc_kv_lmdb_is_read_only(const struct fc_kv *kv);
  *
  * Call this before fc_kv_copy and fc_kv_backup, which copy the file. If it fails they append the
  * deferred rows, and end with FC_E_AGAIN if a later flush overtakes them. */
-FC_MUST_USE enum fc_err fc_kv_lmdb_flush(struct fc_kv *kv);
+enum fc_err fc_kv_lmdb_flush(struct fc_kv *kv);
 /* Makes a store of what fc_kv_copy wrote to a draft (store/kv/lmdb/files.h), and closes that. */
-FC_MUST_USE enum fc_err fc_kv_lmdb_copy_end(const char *path, int fd, enum fc_err err);
+enum fc_err fc_kv_lmdb_copy_end(const char *path, int fd, enum fc_err err);
 /* Call about once a second, with a monotonic time. Every five seconds it forgets the readers of
  * dead processes, and flushes or else allows one more direct commit, up to `direct_commits`. */
-FC_MUST_USE enum fc_err fc_kv_lmdb_tick(struct fc_kv *kv, uint64_t now_us);
+enum fc_err fc_kv_lmdb_tick(struct fc_kv *kv, uint64_t now_us);
 
 const char *fc_kv_lmdb_directory(const struct fc_kv *kv); /* of a store that was opened above */
 
 /* For store/kv/lmdb/rewrite.h, while no transaction is open. Opens an empty spare store, and calls
  * `written` for each later write to `kv`; an empty key stands for a whole table. FC_E_ARG: `kv` is
  * of another backend. FC_E_LOCKED: it has a spare already. */
-FC_MUST_USE enum fc_err fc_kv_lmdb_spare_open(struct fc_kv *kv,
-                                              void (*written)(void *ctx, enum fc_table table,
-                                                              struct fc_span key),
-                                              void *ctx, struct fc_kv **spare);
+enum fc_err fc_kv_lmdb_spare_open(struct fc_kv *kv,
+                                  void (*written)(void *ctx, enum fc_table table,
+                                                  struct fc_span key),
+                                  void *ctx, struct fc_kv **spare);
 /* Both of these close the spare. The switch makes its data file that of `kv`, durably, once all
  * readers have left; commit numbers go on as before. After an error `kv` has either file. */
 void fc_kv_lmdb_spare_discard(struct fc_kv *kv, struct fc_kv *spare);
-FC_MUST_USE enum fc_err fc_kv_lmdb_spare_switch(struct fc_kv *kv, struct fc_kv *spare);
+enum fc_err fc_kv_lmdb_spare_switch(struct fc_kv *kv, struct fc_kv *spare);
 
 #endif

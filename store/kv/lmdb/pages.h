@@ -12,28 +12,28 @@ enum fc_lmdb_pages_depth {
 };
 /* FC_E_CORRUPT; FC_E_VERSION for another version of the library's format; FC_E_IO; FC_E_NOMEM.
  * No one may commit to the file meanwhile. */
-FC_MUST_USE enum fc_err fc_lmdb_pages_check(const char *path, enum fc_lmdb_pages_depth depth);
+enum fc_err fc_lmdb_pages_check(const char *path, enum fc_lmdb_pages_depth depth);
 
 /* The head is what the file's first two pages say of the last two commits: all else is found from
  * there. */
 enum { FC_LMDB_HEAD_BYTES = 136 };
 /* Of the last commit in the file. The same errors. */
-FC_MUST_USE enum fc_err fc_lmdb_pages_head(int fd, uint64_t *number,
-                                           uint8_t head[FC_LMDB_HEAD_BYTES]);
+enum fc_err fc_lmdb_pages_head(int fd, uint64_t *number,
+                               uint8_t head[FC_LMDB_HEAD_BYTES]);
 /* Like fc_lmdb_pages_check, for the commit of `head`. */
-FC_MUST_USE enum fc_err fc_lmdb_pages_check_head(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES],
-                                                 enum fc_lmdb_pages_depth depth);
+enum fc_err fc_lmdb_pages_check_head(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES],
+                                     enum fc_lmdb_pages_depth depth);
 /* Makes an earlier commit the last again, all of whose pages are as they were; not synced. With
  * `barred`, older programs refuse the file until its next commit even if it carries no mark, while
  * the library opens it. Also FC_E_FULL. */
-FC_MUST_USE enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES],
-                                             bool barred);
+enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES],
+                                 bool barred);
 
 /* The journal's mark is the format version in the first page. Older programs and the library refuse
  * to open a marked file; the library neither reads nor writes that field once the file is open, and
  * its compacted copies carry no mark. */
-FC_MUST_USE enum fc_err fc_lmdb_pages_marked(int fd, enum fc_journal_mark *mark);
+enum fc_err fc_lmdb_pages_marked(int fd, enum fc_journal_mark *mark);
 /* Not synced. Returns 0 or an errno. */
-FC_MUST_USE int fc_lmdb_pages_mark(int fd, enum fc_journal_mark mark);
+[[nodiscard]] int fc_lmdb_pages_mark(int fd, enum fc_journal_mark mark);
 
 #endif

@@ -36,7 +36,7 @@ struct fc_lmdb_damage {
 
 /* Ends a repair. Until then the store opens only with `repair`, so that a crash cannot make the
  * caller skip whatever else a rollback requires. Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_lmdb_repair_end(const char *dir);
+enum fc_err fc_lmdb_repair_end(const char *dir);
 
 struct fc_lmdb_recovery {
     const char *dir;
@@ -48,22 +48,21 @@ struct fc_lmdb_recovery {
 
 /* Sets `*is_needed` unless LMDB can open the file `data` as it is, and finds all commits in it.
  * Changes nothing. Fails with FC_E_CORRUPT, FC_E_VERSION, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_lmdb_recovery_is_needed(const char *dir, const char *data,
-                                                   bool *is_needed);
+enum fc_err fc_lmdb_recovery_is_needed(const char *dir, const char *data, bool *is_needed);
 
 /* Rolls the data file back to the commit from which the replay starts. `data` is the path of that
  * file, or of a copy. `damage` may be NULL. Finish `recovery` even on failure. Fails with
  * FC_E_CORRUPT, FC_E_VERSION, FC_E_LOCKED, FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
-                                               const char *data, struct fc_lmdb_damage *damage);
+enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
+                                   const char *data, struct fc_lmdb_damage *damage);
 
 /* LMDB refuses a marked file. So remove the mark before it opens the file for the replay, and set
  * it again afterwards. */
-FC_MUST_USE enum fc_err fc_lmdb_recovery_unmark(const struct fc_lmdb_recovery *recovery);
-FC_MUST_USE enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery);
+enum fc_err fc_lmdb_recovery_unmark(const struct fc_lmdb_recovery *recovery);
+enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery);
 
 /* Syncs the data file, then removes the journal and the mark. */
-FC_MUST_USE enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery);
+enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery);
 /* Closes the data file and frees the parsed journal. */
 void fc_lmdb_recovery_finish(struct fc_lmdb_recovery *recovery);
 

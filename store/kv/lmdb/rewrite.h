@@ -13,7 +13,7 @@ struct fc_rewrite;
 /* Starts a rewrite of `kv`, which must outlive it. Returns FC_E_ARG if that is not an LMDB store or
  * its data file is a symbolic link, and FC_E_LOCKED if another rewrite is running. Also fails with
  * FC_E_FULL, FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rewrite_create(struct fc_kv *kv, struct fc_rewrite **rewrite);
+enum fc_err fc_rewrite_create(struct fc_kv *kv, struct fc_rewrite **rewrite);
 void fc_rewrite_destroy(struct fc_rewrite *rewrite); /* at any stage; NULL is fine */
 
 /* Copies the rows that changed since the last step, and about `bytes` of the others. If `*more` is
@@ -22,11 +22,11 @@ void fc_rewrite_destroy(struct fc_rewrite *rewrite); /* at any stage; NULL is fi
  * Returns FC_E_AGAIN if too much has changed or a table was cleared; the caller must then start a
  * new rewrite. Returns FC_E_FULL if the disk is about to fill. Also fails with FC_E_CORRUPT,
  * FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rewrite_copy(struct fc_rewrite *rewrite, size_t bytes, bool *more);
+enum fc_err fc_rewrite_copy(struct fc_rewrite *rewrite, size_t bytes, bool *more);
 
 /* Waits for the readers and switches to the copy, which must be complete. Fails like
  * fc_rewrite_copy. */
-FC_MUST_USE enum fc_err fc_rewrite_switch(struct fc_rewrite *rewrite);
+enum fc_err fc_rewrite_switch(struct fc_rewrite *rewrite);
 
 /* After the switch, frees `bytes` of the old file, because freeing it all at once is slow. Returns
  * whether there is more to free. */

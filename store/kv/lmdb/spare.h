@@ -10,15 +10,15 @@
 /* In all of these, `dir` is the first store's directory. */
 
 /* Removes the spare store, if there is one. */
-FC_MUST_USE enum fc_err fc_lmdb_spare_remove(const char *dir);
+enum fc_err fc_lmdb_spare_remove(const char *dir);
 
 /* Opens the data file that is to be replaced. Returns FC_E_ARG if it is a symbolic link, whose
  * target would be left behind. */
-FC_MUST_USE enum fc_err fc_lmdb_spare_open_replaced(const char *dir, int *fd);
+enum fc_err fc_lmdb_spare_open_replaced(const char *dir, int *fd);
 
 /* Gives the spare data file the other's owner and mode, syncs it, and renames it over the other.
  * Both stores must be closed. After an error the old file is in place. The directory is not
  * synced. */
-FC_MUST_USE enum fc_err fc_lmdb_spare_move(const char *dir);
+enum fc_err fc_lmdb_spare_move(const char *dir);
 
 #endif

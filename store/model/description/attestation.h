@@ -158,7 +158,7 @@ const char *fc_attestation_state_name(enum fc_attestation_state state);
 void fc_attestation_pack(const struct fc_attestation *attestation, struct fc_buf *out);
 
 /* Reads such a list into the arena. Fails with FC_E_FORMAT or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
-                                               struct fc_attestations *out);
+enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
+                                   struct fc_attestations *out);
 
 #endif

@@ -56,19 +56,19 @@ struct fc_document {  /* NUL-terminated UTF-8 owned by the document; NULL where 
 };
 
 /* FC_E_JSON, FC_E_SUBJECT, FC_E_BOUND, FC_E_NOMEM; `fault`, if not NULL, says more. */
-FC_MUST_USE enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out,
-                                         struct fc_error *fault);
+enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out,
+                             struct fc_error *fault);
 /* The same, but it sets only `key`, `id_bytes`, `media_type` and `proof`. They follow from the JSON
  * as written, so no context is processed and nothing is described. */
-FC_MUST_USE enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
-                                             struct fc_error *fault);
+enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
+                                 struct fc_error *fault);
 /* As fc_document_read, with its facts. */
-FC_MUST_USE enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
-                                             struct fc_error *fault);
+enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
+                                 struct fc_error *fault);
 /* The same of a stored entry, with what belongs to it. `extras` may be NULL, here and below. */
-FC_MUST_USE enum fc_err fc_document_describe_with(struct fc_span bytes,
-                                                  const struct fc_document_extras *extras,
-                                                  struct fc_document *out);
+enum fc_err fc_document_describe_with(struct fc_span bytes,
+                                      const struct fc_document_extras *extras,
+                                      struct fc_document *out);
 /* What the index reads: the same of content that is held, which was published elsewhere and may be
  * anything. Duplicate names and a missing key do not matter. `each`, if not NULL, gets the text of
  * all subjects in all languages, FC_DOCUMENT_TEXT_BYTES_MAX of it at most. FC_E_JSON: there is no
@@ -86,29 +86,29 @@ struct fc_document_text {
     const char *language; /* a tag; NULL where it is not said */
     struct fc_span text;  /* valid during the callback */
 };
-FC_MUST_USE enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
-                                          void (*each)(void *ctx,
-                                                       const struct fc_document_text *text),
-                                          void *ctx);
+enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
+                              void (*each)(void *ctx,
+                                           const struct fc_document_text *text),
+                              void *ctx);
 /* The same, with its facts: what results of searches show. */
-FC_MUST_USE enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
-                                         void (*each)(void *ctx,
-                                                      const struct fc_document_text *text),
-                                         void *ctx);
+enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
+                             void (*each)(void *ctx,
+                                          const struct fc_document_text *text),
+                             void *ctx);
 /* The last two again, for a caller that reads many documents (store/model/description/cache.h). Of
  * the summary, the first sets only the key, kind, subject, name, language, provider and its name,
  * format, issuer, country, validity, themes and labels. */
 struct fc_desc_cache;
-FC_MUST_USE enum fc_err fc_document_index_cached(
+enum fc_err fc_document_index_cached(
     struct fc_desc_cache *cache, struct fc_span bytes, const struct fc_document_extras *extras,
     struct fc_document *out, void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
-FC_MUST_USE enum fc_err fc_document_show_cached(
+enum fc_err fc_document_show_cached(
     struct fc_desc_cache *cache, struct fc_span bytes, const struct fc_document_extras *extras,
     struct fc_document *out, void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
 /* As fc_document_read, but of the summary it sets only what fc_document_identify does. For a caller
  * that wants the warnings of many documents. */
-FC_MUST_USE enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
-                                          struct fc_document *out, struct fc_error *fault);
+enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
+                              struct fc_document *out, struct fc_error *fault);
 void fc_document_finish(struct fc_document *document);
 
 /* Whether entries of this kind have a provider. */

@@ -8,7 +8,7 @@
 
 /* Appends what the service passes on, as fc_graft_pack does. Returns FC_E_MISSING unless all that
  * decides a filter stands in the document's main subject or its credential; or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_inheritance_pack(const struct fc_document *service, struct fc_buf *out);
+enum fc_err fc_inheritance_pack(const struct fc_document *service, struct fc_buf *out);
 
 /* An fc_graft_filter for the properties whose values add to a size's own. The others are inherited
  * only by a size that lacks them. */

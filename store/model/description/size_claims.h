@@ -10,7 +10,7 @@ void fc_service_claims(const struct fc_description *service, struct fc_buf *clai
 
 /* Sets `*addition` to what the size adds to its service, such as "a site's country", or to NULL.
  * `size` includes what it inherits. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_size_addition(struct fc_span claims, const struct fc_description *size,
-                                         const char **addition);
+enum fc_err fc_size_addition(struct fc_span claims, const struct fc_description *size,
+                             const char **addition);
 
 #endif

@@ -12,11 +12,11 @@ struct fc_collation; /* not thread-safe */
 /* Creates the collation for a language tag, such as "de" or "sv-SE". An invalid tag, or a language
  * without rules of its own, gets CLDR's default rules, the "root" collation. The caller destroys
  * the result. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_collation_create(const char *language, struct fc_collation **collation);
+enum fc_err fc_collation_create(const char *language, struct fc_collation **collation);
 void fc_collation_destroy(struct fc_collation *collation); /* NULL is fine */
 
 /* Makes comparisons faster, which pays from a few thousand on. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_collation_prepare(struct fc_collation *collation);
+enum fc_err fc_collation_prepare(struct fc_collation *collation);
 
 /* Compares two texts, like strcmp. */
 int fc_collation_compare(const struct fc_collation *collation, struct fc_span a, struct fc_span b);

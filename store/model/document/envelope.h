@@ -49,14 +49,13 @@ struct fc_envelope {
  *
  * Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM. Details go to `error`, which must be cleared or
  * NULL. */
-FC_MUST_USE enum fc_err fc_envelope_open(struct fc_span document, bool strict,
-                                         struct fc_arena *arena, struct fc_envelope *envelope,
-                                         struct fc_error *error);
+enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_arena *arena,
+                             struct fc_envelope *envelope, struct fc_error *error);
 
 /* Fills in the members of `out` that follow from the envelope alone: the entry's key and how it was
  * derived, the media type, the kind of proof, and whether the document is a DID document or a TM
  * Forum offering. The rules are in identity.c. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_envelope_identify(const struct fc_envelope *envelope,
-                                             struct fc_arena *arena, struct fc_statements *out);
+enum fc_err fc_envelope_identify(const struct fc_envelope *envelope, struct fc_arena *arena,
+                                 struct fc_statements *out);
 
 #endif

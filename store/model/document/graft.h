@@ -14,9 +14,8 @@ typedef bool fc_graft_filter(const struct fc_stmt_name *property);
 /* Appends the statements about `root` and every node that it leads to. Leaves out proofs and the
  * datasets that a service serves, which say nothing about an offer and can be long. Unless
  * `keeps` is NULL, the root has only the properties that it accepts. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_graft_pack(const struct fc_statements *statements,
-                                      const struct fc_stmt_node *root, fc_graft_filter *keeps,
-                                      struct fc_buf *out);
+enum fc_err fc_graft_pack(const struct fc_statements *statements, const struct fc_stmt_node *root,
+                          fc_graft_filter *keeps, struct fc_buf *out);
 
 /* Adds the output of fc_graft_pack to `statements`. The anchor is `anchor` or, if that is NULL, the
  * node with the id `iri`, which is created if necessary.
@@ -29,8 +28,8 @@ FC_MUST_USE enum fc_err fc_graft_pack(const struct fc_statements *statements,
  * they have them. A node can then have two properties of one name.
  *
  * Fails with FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
-                                 const struct fc_stmt_node *anchor, const char *iri,
-                                 struct fc_span packed, fc_graft_filter *adds_up);
+enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
+                     const struct fc_stmt_node *anchor, const char *iri, struct fc_span packed,
+                     fc_graft_filter *adds_up);
 
 #endif

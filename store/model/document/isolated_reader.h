@@ -19,8 +19,8 @@ void fc_isolated_reader_finish(struct fc_isolated_reader *reader);
 
 /* Like fc_statements_read with default options. But if the document's contexts exceed the
  * processor's limits, this fails with FC_E_BOUND instead of ignoring them. */
-FC_MUST_USE enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader,
-                                                struct fc_span document, struct fc_arena *arena,
-                                                struct fc_statements *out, struct fc_error *error);
+enum fc_err fc_isolated_reader_read(struct fc_isolated_reader *reader, struct fc_span document,
+                                    struct fc_arena *arena, struct fc_statements *out,
+                                    struct fc_error *error);
 
 #endif

@@ -20,8 +20,7 @@ bool fc_member_has_type(const struct fc_json_view *object, const char *local);
 /* Appends a shallow copy of `value` to an object that the caller owns. `name` must outlive the
  * object. Does nothing if `value` is NULL or fc_member_named finds the name. Fails with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_member_add_if_absent(struct fc_arena *arena,
-                                                const struct fc_json_view *object, const char *name,
-                                                const struct fc_json_view *value);
+enum fc_err fc_member_add_if_absent(struct fc_arena *arena, const struct fc_json_view *object,
+                                    const char *name, const struct fc_json_view *value);
 
 #endif

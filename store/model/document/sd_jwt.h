@@ -13,7 +13,7 @@
  *
  * Fails with FC_E_DENIED if a disclosure is malformed or its hash is not in the payload, with
  * FC_E_UNKNOWN if the hashes are not SHA-256, or with FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena,
-                                           const struct fc_json_view *payload, struct fc_span text);
+enum fc_err fc_sd_jwt_disclose(struct fc_arena *arena, const struct fc_json_view *payload,
+                               struct fc_span text);
 
 #endif

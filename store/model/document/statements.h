@@ -117,10 +117,9 @@ struct fc_statements_options {
 /* Reads a document. Valid JSON is never rejected for being invalid JSON-LD: what the processor
  * cannot expand is read by its member names. Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM, and
  * gives details in `error` unless that is NULL. Thread-safe. */
-FC_MUST_USE enum fc_err fc_statements_read(struct fc_span document,
-                                           const struct fc_statements_options *options,
-                                           struct fc_arena *arena, struct fc_statements *out,
-                                           struct fc_error *error);
+enum fc_err fc_statements_read(struct fc_span document, const struct fc_statements_options *options,
+                               struct fc_arena *arena, struct fc_statements *out,
+                               struct fc_error *error);
 
 /* Returns the bit that stands for a credential's issuer in the values' masks. Returns 0 if
  * `credential` is NULL. */

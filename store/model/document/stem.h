@@ -11,7 +11,7 @@
 enum { FC_STEM_LANGUAGES = 28 };
 
 struct fc_stemmer; /* not for two threads at once */
-FC_MUST_USE enum fc_err fc_stemmer_create(struct fc_stemmer **stemmer);
+enum fc_err fc_stemmer_create(struct fc_stemmer **stemmer);
 void fc_stemmer_destroy(struct fc_stemmer *stemmer); /* NULL is fine */
 
 /* By a language tag ("de", "pt-BR", "deu"); NULL: not said. -1: no algorithm, words stay. */

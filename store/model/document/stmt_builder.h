@@ -123,8 +123,7 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *builder, const struct fc_enve
                            struct fc_statements *out);
 
 /* Sets the subjects. Call it once the key is known. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_stmt_select_subjects(struct fc_statements *statements,
-                                                struct fc_arena *arena);
+enum fc_err fc_stmt_select_subjects(struct fc_statements *statements, struct fc_arena *arena);
 
 /* Removes repeated values from each property. The value that stays gets the issuers of all its
  * copies. Lists are never equal, as in RDF. */

@@ -22,8 +22,7 @@ void *fc_stmt_table_get(const struct fc_stmt_table *table, uint32_t scope, struc
 
 /* Finds the key, or adds it with a NULL value; its text must outlive all lookups. Fails with
  * FC_E_BOUND if the keys were crafted to collide, or with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc_arena *arena,
-                                          uint32_t scope, struct fc_span text,
-                                          struct fc_stmt_slot **slot);
+enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc_arena *arena, uint32_t scope,
+                              struct fc_span text, struct fc_stmt_slot **slot);
 
 #endif

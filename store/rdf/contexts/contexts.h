@@ -29,8 +29,8 @@ struct fc_contexts {
 
 /* Appends the context document for a URL. If `contexts` is NULL, only built-in contexts are found.
  * Returns FC_E_MISSING or FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span url,
-                                         struct fc_buf *out);
+enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span url,
+                             struct fc_buf *out);
 
 /* Appends the context to use when verifying a signature. The order of search is different here. An
  * exact built-in copy comes first, and then the operator's file. The last resort is a built-in
@@ -39,7 +39,6 @@ FC_MUST_USE enum fc_err fc_contexts_find(const struct fc_contexts *contexts, str
  *
  * Returns FC_E_MISSING if there is no context, FC_E_CORRUPT if the operator's file is not a JSON-LD
  * context, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_contexts_find_for_proof(struct fc_span url, struct fc_buf *out,
-                                                   bool *approximate);
+enum fc_err fc_contexts_find_for_proof(struct fc_span url, struct fc_buf *out, bool *approximate);
 
 #endif

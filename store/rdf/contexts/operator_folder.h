@@ -14,7 +14,7 @@ enum {
 /* Replaces the snapshot with the folder's contents; call it before opening an index. NULL, "" and a
  * missing folder give an empty snapshot, and unreadable files are skipped. The snapshot is also
  * empty after FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_contexts_snapshot_take(const char *folder);
+enum fc_err fc_contexts_snapshot_take(const char *folder);
 
 /* Returns a hash of the files' names and contents, or 0 if there are none. */
 uint32_t fc_contexts_snapshot_fingerprint(void);
@@ -24,9 +24,9 @@ bool fc_contexts_snapshot_is_of(const char *folder);
 
 /* Appends the snapshot's copy of the file at a path within the folder. Returns FC_E_MISSING or
  * FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out);
+enum fc_err fc_contexts_snapshot_read(const char *path, struct fc_buf *out);
 
 /* Appends a file from disk as UTF-8 without a byte order mark. Errors as for fc_file_read. */
-FC_MUST_USE enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out);
+enum fc_err fc_contexts_read_file(const char *path, struct fc_buf *out);
 
 #endif

@@ -12,7 +12,6 @@
 /* Sets `*names` to an array indexed by term id, which the caller frees. It holds a label from 0 up
  * for each blank node, and UINT32_MAX for other terms. Unless `work` is NULL, the number of
  * statements and blank nodes examined is added to it. */
-FC_MUST_USE enum fc_err fc_rdf_blank_names(const struct fc_rdf *rdf, uint32_t **names,
-                                           uint64_t *work);
+enum fc_err fc_rdf_blank_names(const struct fc_rdf *rdf, uint32_t **names, uint64_t *work);
 
 #endif

@@ -22,8 +22,8 @@ enum { FC_CANON_DEPTH_MAX = 2048 };
  * terms.
  *
  * Returns FC_E_NOMEM, or FC_E_BOUND with `error` naming the limit that was reached. */
-FC_MUST_USE enum fc_err fc_canon_write_nquads(const struct fc_rdf *rdf, enum fc_canon_hash hash,
-                                              uint64_t work_max, struct fc_buf *out,
-                                              uint32_t **labels, struct fc_error *error);
+enum fc_err fc_canon_write_nquads(const struct fc_rdf *rdf, enum fc_canon_hash hash,
+                                  uint64_t work_max, struct fc_buf *out, uint32_t **labels,
+                                  struct fc_error *error);
 
 #endif

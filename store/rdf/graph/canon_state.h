@@ -66,7 +66,7 @@ void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number)
 
 /* Collects the blank nodes and the quads that mention each (section 4.4.3, steps 1 and 2). Returns
  * FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_canon_list_nodes(struct fc_canon_state *state);
+enum fc_err fc_canon_list_nodes(struct fc_canon_state *state);
 
 /* Gets the node indexes of a quad's subject, object and graph. A term that is not a blank node
  * gives FC_CANON_NONE. */
@@ -81,13 +81,12 @@ void fc_canon_nodes_of(const struct fc_canon_state *state, const struct fc_rdf_q
  * written as "_:a" and all others as "_:z".
  *
  * Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_canon_put_lines(struct fc_canon_state *state, const uint32_t *links,
-                                           size_t count, uint32_t reference, struct fc_buf *out);
+enum fc_err fc_canon_put_lines(struct fc_canon_state *state, const uint32_t *links, size_t count,
+                               uint32_t reference, struct fc_buf *out);
 
 /* Hash First Degree Quads (section 4.6.3). Stores the hash in the node. Returns FC_E_NOMEM on
  * failure. */
-FC_MUST_USE enum fc_err fc_canon_hash_first_degree(struct fc_canon_state *state,
-                                                   uint32_t node_index);
+enum fc_err fc_canon_hash_first_degree(struct fc_canon_state *state, uint32_t node_index);
 
 /* Gives a node the next temporary label: "_:b0", "_:b1" and so on. */
 void fc_canon_issue_temporary(struct fc_canon_state *state, uint32_t node_index);
@@ -97,7 +96,7 @@ void fc_canon_revoke_temporary(struct fc_canon_state *state, uint32_t keep_count
 
 /* Hash N-Degree Quads (section 4.8.3): hashes everything reachable from a node, issuing temporary
  * labels. Returns FC_E_BOUND at the limit of steps or depth, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_canon_hash_n_degree(struct fc_canon_state *state, uint32_t node_index,
-                                               struct fc_canon_digest *out);
+enum fc_err fc_canon_hash_n_degree(struct fc_canon_state *state, uint32_t node_index,
+                                   struct fc_canon_digest *out);
 
 #endif

@@ -59,11 +59,10 @@ struct fc_rdf_terms {
  *
  * Returns FC_E_NOMEM, or FC_E_IO if there is no entropy. Call fc_rdf_terms_finish even after a
  * failure. */
-FC_MUST_USE enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms,
-                                          const struct fc_rdf_terms *parent);
+enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms, const struct fc_rdf_terms *parent);
 
 /* Removes all terms. Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms);
+enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms);
 void fc_rdf_terms_finish(struct fc_rdf_terms *terms);
 
 /* Returns a term whose strings point into `stored`. */
@@ -80,8 +79,8 @@ static inline struct fc_rdf_term fc_rdf_held_view(const struct fc_rdf_held *stor
 }
 
 /* Adds a term of the parent dictionary without copying it. Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *stored,
-                                            fc_rdf_id *id);
+enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *stored,
+                                fc_rdf_id *id);
 
 /* Drops all terms except those in `chosen`, and renumbers them: chosen[i] gets the id i. */
 void fc_rdf_terms_choose(struct fc_rdf_terms *terms, struct fc_rdf_held **chosen, size_t count);

@@ -16,6 +16,6 @@ void fc_nquads_put_verbatim(struct fc_buf *out, const struct fc_rdf_term *term);
 /* Writes all statements, one per line, with or without graph names. Blank nodes keep their labels
  * if these are valid, so that chunks of one input stay consistent. The graph is first repaired in
  * place (fc_rdf_strict). Returns FC_E_IO or FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_nquads_print(struct fc_rdf *rdf, bool with_graphs, FILE *out);
+enum fc_err fc_nquads_print(struct fc_rdf *rdf, bool with_graphs, FILE *out);
 
 #endif

@@ -33,27 +33,27 @@ struct fc_rdf_quad {
 
 struct fc_rdf;
 /* FC_E_NOMEM, FC_E_IO (no entropy for its table). */
-FC_MUST_USE enum fc_err fc_rdf_create(struct fc_rdf **rdf);
+enum fc_err fc_rdf_create(struct fc_rdf **rdf);
 void fc_rdf_destroy(struct fc_rdf *rdf); /* NULL is fine */
 
 /* A graph for a part of another, or for one after the other: it borrows their terms, of which
  * nothing is copied or looked at again. The whole stays as it is meanwhile. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_create_part(const struct fc_rdf *whole, struct fc_rdf **part);
+enum fc_err fc_rdf_create_part(const struct fc_rdf *whole, struct fc_rdf **part);
 /* Adds one of the whole's statements; its terms get numbers of the part's own, in the order in
  * which they come. Others may be added as to any graph. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_borrow(struct fc_rdf *part, const struct fc_rdf *whole,
-                                      const struct fc_rdf_triple *triple);
+enum fc_err fc_rdf_borrow(struct fc_rdf *part, const struct fc_rdf *whole,
+                          const struct fc_rdf_triple *triple);
 /* For the next part, or for another text. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_empty(struct fc_rdf *part);
+enum fc_err fc_rdf_empty(struct fc_rdf *part);
 
 /* xsd:string is a plain literal, and a literal with a language has no datatype. FC_E_FORMAT: an IRI
  * or datatype that is none, text that is not UTF-8, a literal in the wrong place; FC_E_BOUND;
  * FC_E_NOMEM. Statements may be there twice until the graph is sorted. */
-FC_MUST_USE enum fc_err fc_rdf_add(struct fc_rdf *rdf, const struct fc_rdf_term *s,
-                                   const struct fc_rdf_term *p, const struct fc_rdf_term *o);
-FC_MUST_USE enum fc_err fc_rdf_add_ids(struct fc_rdf *rdf, fc_rdf_id s, fc_rdf_id p, fc_rdf_id o);
-FC_MUST_USE enum fc_err fc_rdf_intern(struct fc_rdf *rdf, const struct fc_rdf_term *term,
-                                      fc_rdf_id *id);
+enum fc_err fc_rdf_add(struct fc_rdf *rdf, const struct fc_rdf_term *s,
+                       const struct fc_rdf_term *p, const struct fc_rdf_term *o);
+enum fc_err fc_rdf_add_ids(struct fc_rdf *rdf, fc_rdf_id s, fc_rdf_id p, fc_rdf_id o);
+enum fc_err fc_rdf_intern(struct fc_rdf *rdf, const struct fc_rdf_term *term,
+                          fc_rdf_id *id);
 /* Whether an IRI is one that was interned lately, as nearly all are in most texts; quick, and else
  * says nothing. */
 bool fc_rdf_recall(struct fc_rdf *rdf, struct fc_span iri, fc_rdf_id *id);
@@ -61,7 +61,7 @@ bool fc_rdf_recall(struct fc_rdf *rdf, struct fc_span iri, fc_rdf_id *id);
 void fc_rdf_foresee(const struct fc_rdf *rdf, const struct fc_rdf_term *term);
 /* Counts the text of a term that is given once more; false: it goes beyond the bound. */
 bool fc_rdf_again(struct fc_rdf *rdf, fc_rdf_id id);
-FC_MUST_USE enum fc_err fc_rdf_intern_iri(struct fc_rdf *rdf, const char *iri, fc_rdf_id *id);
+enum fc_err fc_rdf_intern_iri(struct fc_rdf *rdf, const char *iri, fc_rdf_id *id);
 /* How many bytes of text the graph takes from here on, those of terms it has counted again;
  * UINT64_MAX: any number. */
 void fc_rdf_bound_text(struct fc_rdf *rdf, uint64_t bytes);
@@ -98,13 +98,13 @@ void fc_rdf_filter(struct fc_rdf *rdf, bool (*keep)(void *ctx, const struct fc_r
                    void *ctx);
 
 /* Named graphs. `graph` is a name, or FC_RDF_NONE: the default graph. Else as fc_rdf_add_ids. */
-FC_MUST_USE enum fc_err fc_rdf_add_in(struct fc_rdf *rdf, fc_rdf_id graph, fc_rdf_id s, fc_rdf_id p,
-                                      fc_rdf_id o);
+enum fc_err fc_rdf_add_in(struct fc_rdf *rdf, fc_rdf_id graph, fc_rdf_id s, fc_rdf_id p,
+                          fc_rdf_id o);
 /* All statements in graphs that have names. Valid until one is added. */
 const struct fc_rdf_quad *fc_rdf_named(const struct fc_rdf *rdf, size_t *count);
 /* Puts them all into the default graph, for whom it is the same where a statement stands. The
  * graph is not sorted then. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_join_graphs(struct fc_rdf *rdf);
+enum fc_err fc_rdf_join_graphs(struct fc_rdf *rdf);
 
 /* Whether a graph takes a text for an IRI, for a language (RFC 5646, as Turtle writes them). */
 bool fc_rdf_iri_ok(struct fc_span text);
@@ -117,7 +117,7 @@ void fc_rdf_rename(struct fc_rdf *rdf, const fc_rdf_id *names);
 /* As if the statements, which are all in the default graph, had been added to a new graph in their
  * order: terms get numbers in the order in which they come, and those that no statement has are
  * gone. The graph is not sorted then. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_rdf_renumber(struct fc_rdf *rdf);
+enum fc_err fc_rdf_renumber(struct fc_rdf *rdf);
 
 /* By bytes: IRIs before blank nodes before literals. */
 int fc_rdf_term_cmp(const struct fc_rdf_term *a, const struct fc_rdf_term *b);

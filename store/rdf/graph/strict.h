@@ -34,6 +34,6 @@ bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *scratch);
 /* Repairs all terms of a sorted graph in place, and keeps it sorted. A statement is dropped if an
  * IRI outgrows FC_RDF_TERM_BYTES_MAX. `diagnostics`, if not NULL, gets a note for each repair.
  * Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics);
+enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics);
 
 #endif

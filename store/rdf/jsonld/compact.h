@@ -39,8 +39,8 @@ void fc_ld_out_remove(struct fc_ld_out *object, struct fc_span name);
 
 /* The specification's "add value": adds a value, or the items of an array, to those that the member
  * already has. With `as_array`, even a single value is put into an array. */
-FC_MUST_USE enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object,
-                                      struct fc_span name, struct fc_ld_out *value, bool as_array);
+enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_span name,
+                          struct fc_ld_out *value, bool as_array);
 /* Appends the value to `out` as JSON text. */
 void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out);
 
@@ -62,8 +62,8 @@ struct fc_ld_inverse {
 };
 
 /* Gets a context's inverse context, building it on first use. */
-FC_MUST_USE enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
-                                          const struct fc_ld_inverse **inverse);
+enum fc_err fc_ld_get_inverse(struct fc_ld *ld, struct fc_ld_context *context,
+                              const struct fc_ld_inverse **inverse);
 
 /* Whether a term is chosen by its @language or by its @type. FC_LD_BY_ANY ignores both, and is used
  * for an empty list. */
@@ -100,13 +100,12 @@ enum { FC_LD_FOR_REVERSE = 2 };
  * property, `value` is the item to be written under it, which affects the choice. Otherwise `value`
  * is NULL. Terms and @vocab are used only with the flag FC_LD_USE_VOCAB; prefixes are always
  * used. */
-FC_MUST_USE enum fc_err fc_ld_compact_iri(struct fc_ld *ld, struct fc_ld_context *context,
-                                          struct fc_span iri, const struct fc_ld_item *value,
-                                          unsigned flags, struct fc_span *out);
+enum fc_err fc_ld_compact_iri(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span iri,
+                              const struct fc_ld_item *value, unsigned flags, struct fc_span *out);
 
 /* Gets the context's alias for a keyword, or else the keyword itself. */
-FC_MUST_USE enum fc_err fc_ld_compact_keyword(struct fc_ld *ld, struct fc_ld_context *context,
-                                              enum fc_ld_keyword keyword, struct fc_span *out);
+enum fc_err fc_ld_compact_keyword(struct fc_ld *ld, struct fc_ld_context *context,
+                                  enum fc_ld_keyword keyword, struct fc_span *out);
 
 /* Whether the item is a graph object: it has only a graph, and perhaps an id and an index. */
 bool fc_ld_is_graph(const struct fc_ld_item *item);

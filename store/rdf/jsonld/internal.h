@@ -160,8 +160,8 @@ void fc_ld_begin_document(struct fc_ld *ld, struct fc_span text);
 
 /* Parses a part of the document like fc_json_view_read, reporting errors at their position in the
  * document. */
-FC_MUST_USE enum fc_err fc_ld_parse_json(struct fc_ld *ld, struct fc_span text, size_t *used,
-                                         const struct fc_json_view **view);
+enum fc_err fc_ld_parse_json(struct fc_ld *ld, struct fc_span text, size_t *used,
+                             const struct fc_json_view **view);
 
 /* Allocates zeroed memory from the current arena. If it returns NULL, fc_ld_no_memory gives the
  * error. */
@@ -172,17 +172,16 @@ static inline void *fc_ld_alloc(struct fc_ld *ld, size_t size)
 }
 
 /* Concatenates two strings in the current arena. With an empty `b`, this copies `a`. */
-FC_MUST_USE enum fc_err fc_ld_concat(struct fc_ld *ld, struct fc_span a, struct fc_span b,
-                                     struct fc_span *out);
+enum fc_err fc_ld_concat(struct fc_ld *ld, struct fc_span a, struct fc_span b, struct fc_span *out);
 
 /* Reports a malformed key or value. FC_OK means that the caller continues without it. In strict
  * mode it fails with FC_E_FORMAT, unless the specification ignores the case. */
-FC_MUST_USE enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                                   const uint8_t *at, const char *message);
+enum fc_err fc_ld_warn(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
+                       const uint8_t *at, const char *message);
 
 /* Fails with FC_E_FORMAT, even in lenient mode. */
-FC_MUST_USE enum fc_err fc_ld_fail(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
-                                   const uint8_t *at, const char *message);
+enum fc_err fc_ld_fail(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
+                       const uint8_t *at, const char *message);
 
 /* Returns a member's key, or else a string's text, for messages. */
 struct fc_span fc_ld_display_name(const struct fc_json_view *value);
@@ -203,8 +202,7 @@ struct fc_ld_table {
 };
 
 /* Adds an item, growing the table if needed. Fails with the errors of fc_ld_no_memory. */
-FC_MUST_USE enum fc_err fc_ld_table_add(struct fc_ld *ld, struct fc_ld_table *table, uint32_t hash,
-                                        void *item);
+enum fc_err fc_ld_table_add(struct fc_ld *ld, struct fc_ld_table *table, uint32_t hash, void *item);
 
 /* Returns how many slots a lookup has examined beyond the first. (`probe->at` starts at the hash,
  * and grows by one for each slot.) Callers count these slots as steps, because input can be crafted
@@ -305,9 +303,8 @@ struct fc_ld_context {
 struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_context *outer);
 
 /* Finds a name's symbol, or adds one with the definition from the outer contexts, if any. */
-FC_MUST_USE enum fc_err fc_ld_ensure_symbol(struct fc_ld *ld, struct fc_ld_context *context,
-                                            struct fc_span name, uint32_t hash,
-                                            struct fc_ld_symbol **symbol);
+enum fc_err fc_ld_ensure_symbol(struct fc_ld *ld, struct fc_ld_context *context,
+                                struct fc_span name, uint32_t hash, struct fc_ld_symbol **symbol);
 
 /* Finds a symbol without looking in outer contexts. Returns NULL if there is none. */
 struct fc_ld_symbol *fc_ld_find_own_symbol(const struct fc_ld_context *context, struct fc_span name,
@@ -321,27 +318,24 @@ const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_co
 
 /* IRI Expansion (API, 5.2) with the specification's "vocab" flag: terms and @vocab apply. Sets
  * `*relative` if the name is a relative reference, which is returned unchanged. */
-FC_MUST_USE enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context,
-                                          struct fc_span name, uint32_t hash, struct fc_ld_iri *iri,
-                                          bool *relative);
+enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
+                              uint32_t hash, struct fc_ld_iri *iri, bool *relative);
 
 /* Finds or adds the symbol for a member's key, and makes sure that it has its expansion. */
-FC_MUST_USE enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context,
-                                         struct fc_span name, uint32_t hash,
-                                         struct fc_ld_symbol **symbol);
+enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
+                             uint32_t hash, struct fc_ld_symbol **symbol);
 
 /* The specification's "vocab" flag. */
 enum { FC_LD_USE_VOCAB = 1 };
 
 /* IRI Expansion for an id, a type, or a term used as a value. A relative result is resolved against
  * the base IRI. `flags` is 0 or FC_LD_USE_VOCAB. */
-FC_MUST_USE enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context,
-                                        struct fc_span text, const uint8_t *at, unsigned flags,
-                                        struct fc_ld_iri *iri);
+enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span text,
+                            const uint8_t *at, unsigned flags, struct fc_ld_iri *iri);
 
 /* Resolves a reference against `base`. */
-FC_MUST_USE enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
-                                      const uint8_t *at, struct fc_span *out);
+enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
+                          const uint8_t *at, struct fc_span *out);
 
 /* -- term_definition.c ------------------------------------------------------------------------- */
 
@@ -354,19 +348,19 @@ struct fc_ld_local {
 };
 
 /* Create Term Definition (API, 4.2). */
-FC_MUST_USE enum fc_err fc_ld_define_term(struct fc_ld *ld, const struct fc_ld_local *local,
-                                          struct fc_ld_symbol *symbol);
+enum fc_err fc_ld_define_term(struct fc_ld *ld, const struct fc_ld_local *local,
+                              struct fc_ld_symbol *symbol);
 
 /* -- remote_context.c -------------------------------------------------------------------------- */
 
 /* Loads the document at a URL, or finds it in the cache. `reference` is the value that names it. */
-FC_MUST_USE enum fc_err fc_ld_load_remote(struct fc_ld *ld, struct fc_span url,
-                                          const struct fc_json_view *reference,
-                                          struct fc_ld_document **document);
+enum fc_err fc_ld_load_remote(struct fc_ld *ld, struct fc_span url,
+                              const struct fc_json_view *reference,
+                              struct fc_ld_document **document);
 
 /* In lossless mode, adds the URL of a remote context that cannot be loaded to `ld->cache.unknown`.
  * Has no effect in other modes. */
-FC_MUST_USE enum fc_err fc_ld_record_unknown_context(struct fc_ld *ld, struct fc_span url);
+enum fc_err fc_ld_record_unknown_context(struct fc_ld *ld, struct fc_span url);
 
 /* -- context.c --------------------------------------------------------------------------------- */
 
@@ -378,35 +372,33 @@ enum {
 };
 
 /* Context Processing (API, 4.1). */
-FC_MUST_USE enum fc_err fc_ld_context_apply(struct fc_ld *ld, struct fc_ld_context *active,
-                                            const struct fc_json_view *local,
-                                            struct fc_span base_url, unsigned flags,
-                                            struct fc_ld_context **result);
+enum fc_err fc_ld_context_apply(struct fc_ld *ld, struct fc_ld_context *active,
+                                const struct fc_json_view *local, struct fc_span base_url,
+                                unsigned flags, struct fc_ld_context **result);
 
 /* Applies a term's scoped context. The result is cached, since many values use it. */
-FC_MUST_USE enum fc_err fc_ld_context_apply_scoped(struct fc_ld *ld, struct fc_ld_context *active,
-                                                   const struct fc_ld_term *term, unsigned flags,
-                                                   struct fc_ld_context **result);
+enum fc_err fc_ld_context_apply_scoped(struct fc_ld *ld, struct fc_ld_context *active,
+                                       const struct fc_ld_term *term, unsigned flags,
+                                       struct fc_ld_context **result);
 
 /* Applies a context given as JSON text, alone or under "@context", to the empty context. Unless the
  * text is empty, `*parsed` receives the context's JSON value. */
-FC_MUST_USE enum fc_err fc_ld_context_from_text(struct fc_ld *ld, struct fc_span text,
-                                                struct fc_ld_context **result,
-                                                const struct fc_json_view **parsed);
+enum fc_err fc_ld_context_from_text(struct fc_ld *ld, struct fc_span text,
+                                    struct fc_ld_context **result,
+                                    const struct fc_json_view **parsed);
 
 /* Builds the initial context of a document from the reader's options. */
-FC_MUST_USE enum fc_err fc_ld_context_initial(struct fc_ld *ld, struct fc_ld_context **result);
+enum fc_err fc_ld_context_initial(struct fc_ld *ld, struct fc_ld_context **result);
 
 /* -- context_cache.c --------------------------------------------------------------------------- */
 
 /* In lossless mode, applies a term's scoped context to `*context`. */
-FC_MUST_USE enum fc_err fc_ld_cache_apply_scoped(struct fc_ld *ld, const struct fc_ld_term *term,
-                                                 unsigned flags, struct fc_ld_context **context);
+enum fc_err fc_ld_cache_apply_scoped(struct fc_ld *ld, const struct fc_ld_term *term,
+                                     unsigned flags, struct fc_ld_context **context);
 
 /* In lossless mode, applies an object's own "@context" to `*context`. */
-FC_MUST_USE enum fc_err fc_ld_cache_apply_embedded(struct fc_ld *ld,
-                                                   const struct fc_json_view *local,
-                                                   struct fc_ld_context **context);
+enum fc_err fc_ld_cache_apply_embedded(struct fc_ld *ld, const struct fc_json_view *local,
+                                       struct fc_ld_context **context);
 
 /* -- property.c -------------------------------------------------------------------------------- */
 
@@ -417,26 +409,24 @@ void fc_ld_append_all(struct fc_ld_items *items, struct fc_ld_items more);
 struct fc_ld_item *fc_ld_new_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at);
 
 /* Finds or adds the property with this name. */
-FC_MUST_USE enum fc_err fc_ld_ensure_property(struct fc_ld *ld, struct fc_ld_properties *properties,
-                                              struct fc_span iri, uint32_t hash, const uint8_t *at,
-                                              struct fc_ld_property **property);
+enum fc_err fc_ld_ensure_property(struct fc_ld *ld, struct fc_ld_properties *properties,
+                                  struct fc_span iri, uint32_t hash, const uint8_t *at,
+                                  struct fc_ld_property **property);
 
 /* -- values.c ---------------------------------------------------------------------------------- */
 
 /* Value Expansion (API, 5.3). */
-FC_MUST_USE enum fc_err fc_ld_expand_value(struct fc_ld *ld, struct fc_ld_context *context,
-                                           const struct fc_ld_term *term,
-                                           const struct fc_json_view *value,
-                                           struct fc_ld_item **item);
+enum fc_err fc_ld_expand_value(struct fc_ld *ld, struct fc_ld_context *context,
+                               const struct fc_ld_term *term, const struct fc_json_view *value,
+                               struct fc_ld_item **item);
 
 /* Whether the term turns this value into a node reference, through "@type": "@id" or "@vocab". */
 bool fc_ld_is_coerced_to_id(const struct fc_ld_term *term, const struct fc_json_view *value);
 
 /* Expands such a value to the node's id. */
-FC_MUST_USE enum fc_err fc_ld_expand_reference(struct fc_ld *ld, struct fc_ld_context *context,
-                                               const struct fc_ld_term *term,
-                                               const struct fc_json_view *value,
-                                               struct fc_span *id);
+enum fc_err fc_ld_expand_reference(struct fc_ld *ld, struct fc_ld_context *context,
+                                   const struct fc_ld_term *term, const struct fc_json_view *value,
+                                   struct fc_span *id);
 
 /* Fills `*item` with a scalar that is not a node reference. Leaves its `next` and `index` alone. */
 void fc_ld_init_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
@@ -446,23 +436,21 @@ void fc_ld_init_value(const struct fc_ld_context *context, const struct fc_ld_te
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map);
 
 /* Appends a value to `items` for each string in a language map. */
-FC_MUST_USE enum fc_err fc_ld_expand_language_map(struct fc_ld *ld, struct fc_ld_context *context,
-                                                  const struct fc_ld_term *term,
-                                                  const struct fc_json_view *map,
-                                                  struct fc_ld_items *items);
+enum fc_err fc_ld_expand_language_map(struct fc_ld *ld, struct fc_ld_context *context,
+                                      const struct fc_ld_term *term, const struct fc_json_view *map,
+                                      struct fc_ld_items *items);
 
 /* Applies the key of an index, id or type map to an item under it. In a graph container, `*item`
  * may be replaced by a graph that contains it. */
-FC_MUST_USE enum fc_err fc_ld_apply_map_key(struct fc_ld *ld, struct fc_ld_context *context,
-                                            const struct fc_ld_term *term,
-                                            const struct fc_json_view *key,
-                                            struct fc_ld_item **item);
+enum fc_err fc_ld_apply_map_key(struct fc_ld *ld, struct fc_ld_context *context,
+                                const struct fc_ld_term *term, const struct fc_json_view *key,
+                                struct fc_ld_item **item);
 
 /* -- literal.c --------------------------------------------------------------------------------- */
 
 /* Converts a value to an RDF literal. If it has no literal form, the term's text is absent. */
-FC_MUST_USE enum fc_err fc_ld_value_to_literal(struct fc_ld *ld, const struct fc_ld_item *item,
-                                               struct fc_rdf_term *term);
+enum fc_err fc_ld_value_to_literal(struct fc_ld *ld, const struct fc_ld_item *item,
+                                   struct fc_rdf_term *term);
 
 /* -- to_rdf.c ---------------------------------------------------------------------------------- */
 
@@ -480,8 +468,8 @@ struct fc_ld_emitter {
 struct fc_ld_emitter fc_ld_make_emitter(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx);
 
 /* Passes a statement to the consumer, or drops it if one of its terms is absent. */
-FC_MUST_USE enum fc_err fc_ld_emit(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
-                                   const struct fc_ld_part *p, const struct fc_ld_part *o);
+enum fc_err fc_ld_emit(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
+                       const struct fc_ld_part *p, const struct fc_ld_part *o);
 
 /* Fills `*part` with the IRI or blank node for an expanded id. `cache_slot`, which may be NULL,
  * becomes its `note`: the place where the consumer may keep its own id for the term. */
@@ -490,24 +478,20 @@ void fc_ld_part_from_id(struct fc_ld_part *part, struct fc_span iri, const uint8
 
 /* Fills `*subject` with a node's term, and clears `*cache_slot`. A node without an id is given a
  * blank node label, which it keeps. */
-FC_MUST_USE enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node,
-                                             uint32_t *cache_slot, struct fc_ld_part *subject);
+enum fc_err fc_ld_part_from_node(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *cache_slot,
+                                 struct fc_ld_part *subject);
 /* Emits an rdf:type statement for each of the node's types. */
-FC_MUST_USE enum fc_err fc_ld_emit_types(const struct fc_ld_emitter *emitter,
-                                         const struct fc_ld_part *subject,
-                                         const struct fc_ld_item *node);
-FC_MUST_USE enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter,
-                                           const struct fc_ld_part *s, const struct fc_ld_part *p,
-                                           const struct fc_ld_item *value);
+enum fc_err fc_ld_emit_types(const struct fc_ld_emitter *emitter, const struct fc_ld_part *subject,
+                             const struct fc_ld_item *node);
+enum fc_err fc_ld_emit_literal(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
+                               const struct fc_ld_part *p, const struct fc_ld_item *value);
 
 /* Emits a statement for each value of the property `p`, and the statements that describe the nodes
  * and lists among these values. */
-FC_MUST_USE enum fc_err fc_ld_emit_values(const struct fc_ld_emitter *emitter,
-                                          const struct fc_ld_part *s, const struct fc_ld_part *p,
-                                          const struct fc_ld_items *values);
+enum fc_err fc_ld_emit_values(const struct fc_ld_emitter *emitter, const struct fc_ld_part *s,
+                              const struct fc_ld_part *p, const struct fc_ld_items *values);
 
 /* Emits the statements of top-level nodes. */
-FC_MUST_USE enum fc_err fc_ld_emit_nodes(const struct fc_ld_emitter *emitter,
-                                         const struct fc_ld_items *nodes);
+enum fc_err fc_ld_emit_nodes(const struct fc_ld_emitter *emitter, const struct fc_ld_items *nodes);
 
 #endif

@@ -201,15 +201,15 @@ struct fc_ld_item {
 
 /* The reader. It processes one document at a time, and owns the results. */
 struct fc_ld;
-FC_MUST_USE enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **ld);
+enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **ld);
 void fc_ld_destroy(struct fc_ld *ld); /* NULL is fine */
 
 /* Expands the document at the start of a text. The text must outlive the result, which is valid
  * until the next document. `*used` receives the document's length; if `used` is NULL, nothing may
  * follow it. Returns FC_E_FORMAT or FC_E_BOUND with details in fc_ld_fault, FC_E_NOMEM, or a
  * callback's error. */
-FC_MUST_USE enum fc_err fc_ld_expand(struct fc_ld *ld, struct fc_span text, size_t *used,
-                                     const struct fc_ld_items **items);
+enum fc_err fc_ld_expand(struct fc_ld *ld, struct fc_span text, size_t *used,
+                         const struct fc_ld_items **items);
 const struct fc_ld_fault *fc_ld_fault(const struct fc_ld *ld);
 
 /* -- compacted --------------------------------------------------------------------------------- */
@@ -217,8 +217,8 @@ const struct fc_ld_fault *fc_ld_fault(const struct fc_ld *ld);
 /* Compacts the items (API, 6), and appends them to `out` as JSON. `context` is JSON text: either a
  * context, or an object that has one under "@context". It becomes the first member of the output.
  * IRIs that it cannot shorten stay absolute. Returns the errors of fc_ld_expand. */
-FC_MUST_USE enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items *items,
-                                      struct fc_span context, struct fc_buf *out);
+enum fc_err fc_ld_compact(struct fc_ld *ld, const struct fc_ld_items *items, struct fc_span context,
+                          struct fc_buf *out);
 
 /* -- statements -------------------------------------------------------------------------------- */
 
@@ -246,8 +246,8 @@ typedef enum fc_err (*fc_ld_statement_fn)(void *ctx, const struct fc_ld_statemen
 /* Emits the document's statements (API, 8.1) unfiltered, including those with malformed terms.
  * Returns FC_E_FORMAT with details in fc_ld_fault, FC_E_BOUND, FC_E_NOMEM, or the callback's
  * error. */
-FC_MUST_USE enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
-                                     fc_ld_statement_fn callback, void *ctx);
+enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items,
+                         fc_ld_statement_fn callback, void *ctx);
 
 /* Starts converting a document directly to statements, which fc_ld_next then emits. This gives the
  * same statements in the same order as fc_ld_expand with fc_ld_to_rdf, but much faster. `used` is
@@ -257,8 +257,7 @@ void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used);
 /* Emits the statements of the next batch of top-level nodes. Their strings are valid until the next
  * call. Only a document that is a list of nodes has more than one batch. Sets `*more` to false if
  * no batch was left. Returns the errors of fc_ld_expand and fc_ld_to_rdf. */
-FC_MUST_USE enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx,
-                                   bool *more);
+enum fc_err fc_ld_next(struct fc_ld *ld, fc_ld_statement_fn callback, void *ctx, bool *more);
 
 /* Whether a statement is valid RDF; the specification drops all others. `generalized` allows blank
  * nodes as properties. */

@@ -40,8 +40,8 @@ void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, s
 
 /* Expands a value from store/util/json/view_load.h. The items are valid until the next document.
  * Returns FC_E_BOUND, FC_E_NOMEM or a callback's error; after any error, destroy the reader. */
-FC_MUST_USE enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
-                                              struct fc_ld_items *items);
+enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
+                                  struct fc_ld_items *items);
 
 /* Frees the document's items. Returns true if the reader can be reused, and false if its context
  * cache has grown too large for that. */

@@ -54,38 +54,35 @@ struct fc_ld_object {
 
 /* Reports a problem with one of the object's members or values, through fc_ld_warn. FC_OK means
  * that the caller continues without that value. */
-FC_MUST_USE enum fc_err fc_ld_object_warn(const struct fc_ld_object *object, enum fc_ld_code code,
-                                          const struct fc_json_view *value, const char *message);
+enum fc_err fc_ld_object_warn(const struct fc_ld_object *object, enum fc_ld_code code,
+                              const struct fc_json_view *value, const char *message);
 
 /* -- scopes.c ---------------------------------------------------------------------------------- */
 
 /* Copies a place with another active context, in which its key is looked up again. */
-FC_MUST_USE enum fc_err fc_ld_place_with_context(struct fc_ld *ld, const struct fc_ld_place *from,
-                                                 struct fc_ld_context *context,
-                                                 struct fc_ld_place *to);
+enum fc_err fc_ld_place_with_context(struct fc_ld *ld, const struct fc_ld_place *from,
+                                     struct fc_ld_context *context, struct fc_ld_place *to);
 
 /* Applies a term's scoped context to `active`, using the cache that belongs to the reader's mode.
  * `flags` is FC_LD_OVERRIDE for a property, and FC_LD_NO_PROPAGATE for a type. */
-FC_MUST_USE enum fc_err fc_ld_apply_scope(struct fc_ld *ld, struct fc_ld_context *active,
-                                          const struct fc_ld_term *term, unsigned flags,
-                                          struct fc_ld_context **result);
+enum fc_err fc_ld_apply_scope(struct fc_ld *ld, struct fc_ld_context *active,
+                              const struct fc_ld_term *term, unsigned flags,
+                              struct fc_ld_context **result);
 
 /* Sets the object's contexts, applying the property-scoped, embedded and type-scoped ones in that
  * order. */
-FC_MUST_USE enum fc_err fc_ld_object_apply_contexts(struct fc_ld_object *object,
-                                                    const struct fc_ld_place *place);
+enum fc_err fc_ld_object_apply_contexts(struct fc_ld_object *object,
+                                        const struct fc_ld_place *place);
 
 /* -- keywords.c -------------------------------------------------------------------------------- */
 
 /* Finds out whether the object has the type @json, even before its types are expanded. */
-FC_MUST_USE enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_json);
+enum fc_err fc_ld_object_is_json(const struct fc_ld_object *object, bool *is_json);
 
 /* Stores the value of @id, @type, @value, @language, @direction or @index in `object`. For any
  * other keyword, it only sets `*handled` to false. */
-FC_MUST_USE enum fc_err fc_ld_object_expand_keyword(struct fc_ld_object *object,
-                                                    enum fc_ld_keyword keyword,
-                                                    const struct fc_json_view *member,
-                                                    bool *handled);
+enum fc_err fc_ld_object_expand_keyword(struct fc_ld_object *object, enum fc_ld_keyword keyword,
+                                        const struct fc_json_view *member, bool *handled);
 
 /* -- guess.c ----------------------------------------------------------------------------------- */
 
@@ -103,23 +100,21 @@ bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *cont
 /* -- object.c ---------------------------------------------------------------------------------- */
 
 /* Sets `*out` to a JSON literal. */
-FC_MUST_USE enum fc_err fc_ld_result_json(struct fc_ld *ld, const struct fc_json_view *value,
-                                          struct fc_ld_result *out);
+enum fc_err fc_ld_result_json(struct fc_ld *ld, const struct fc_json_view *value,
+                              struct fc_ld_result *out);
 
 /* With FC_LD_LIST, wraps all items in one list. With FC_LD_NODE, wraps each in a graph of its
  * own. */
-FC_MUST_USE enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at,
-                                          struct fc_ld_result *result);
+enum fc_err fc_ld_result_wrap(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at,
+                              struct fc_ld_result *result);
 
 /* Adds values of a reverse property: nodes whose property `iri` points to the object. */
-FC_MUST_USE enum fc_err fc_ld_object_add_reverse(struct fc_ld_object *object, struct fc_span iri,
-                                                 uint32_t hash, const uint8_t *at,
-                                                 struct fc_ld_items items);
+enum fc_err fc_ld_object_add_reverse(struct fc_ld_object *object, struct fc_span iri, uint32_t hash,
+                                     const uint8_t *at, struct fc_ld_items items);
 
 /* Turns an object whose members are all expanded into its result. */
-FC_MUST_USE enum fc_err fc_ld_object_finish(struct fc_ld_object *object,
-                                            const struct fc_ld_place *place,
-                                            struct fc_ld_result *out);
+enum fc_err fc_ld_object_finish(struct fc_ld_object *object, const struct fc_ld_place *place,
+                                struct fc_ld_result *out);
 
 /* -- expand.c ---------------------------------------------------------------------------------- */
 
@@ -145,25 +140,22 @@ static inline bool fc_ld_is_simple_string(const struct fc_ld_term *term,
 }
 
 /* Expands a member's value according to its term. */
-FC_MUST_USE enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
-                                                   const struct fc_json_view *member,
-                                                   const struct fc_ld_term *term,
-                                                   struct fc_ld_result *out);
+enum fc_err fc_ld_object_expand_member(struct fc_ld_object *object,
+                                       const struct fc_json_view *member,
+                                       const struct fc_ld_term *term, struct fc_ld_result *out);
 
 /* Reports an undefined key. In lenient mode, a value with its own "@context" is read nevertheless,
  * and its nodes are added to `object->node.included`. */
-FC_MUST_USE enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
-                                                    const struct fc_json_view *member);
+enum fc_err fc_ld_object_skip_undefined(struct fc_ld_object *object,
+                                        const struct fc_json_view *member);
 
 /* Expands an object whose contexts have been applied. */
-FC_MUST_USE enum fc_err fc_ld_object_expand(struct fc_ld_object *object,
-                                            const struct fc_ld_place *place,
-                                            struct fc_ld_result *out);
+enum fc_err fc_ld_object_expand(struct fc_ld_object *object, const struct fc_ld_place *place,
+                                struct fc_ld_result *out);
 
 /* Expands any JSON value (API, 5.1). */
-FC_MUST_USE enum fc_err fc_ld_expand_element(struct fc_ld *ld, const struct fc_ld_place *place,
-                                             const struct fc_json_view *element,
-                                             struct fc_ld_result *out);
+enum fc_err fc_ld_expand_element(struct fc_ld *ld, const struct fc_ld_place *place,
+                                 const struct fc_json_view *element, struct fc_ld_result *out);
 
 /* Returns the items of an expanded document. If it is only a @graph, these are the graph's
  * contents. */
@@ -172,8 +164,7 @@ struct fc_ld_items fc_ld_unwrap_graph(const struct fc_ld_result *result);
 /* -- fast_path.c ------------------------------------------------------------------------------- */
 
 /* Emits the statements of a top-level value, as fc_ld_expand_element would expand it. */
-FC_MUST_USE enum fc_err fc_ld_emit_directly(const struct fc_ld_emitter *emitter,
-                                            const struct fc_ld_place *place,
-                                            const struct fc_json_view *value);
+enum fc_err fc_ld_emit_directly(const struct fc_ld_emitter *emitter,
+                                const struct fc_ld_place *place, const struct fc_json_view *value);
 
 #endif

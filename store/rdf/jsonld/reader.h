@@ -17,7 +17,7 @@ void fc_ld_report_limit(struct fc_ld *ld);
     ((ld)->current_arena->over_limit ? (fc_ld_report_limit(ld), FC_E_BOUND) : FC_E_NOMEM)
 
 /* Takes steps from the work budget. If too few are left, records that and returns FC_E_BOUND. */
-FC_MUST_USE static inline enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps)
+static inline enum fc_err fc_ld_spend(struct fc_ld *ld, uint64_t steps)
 {
     if (steps > ld->steps_left) {
         fc_ld_report_limit(ld);

@@ -29,7 +29,7 @@ bool fc_rdf_stream_is_line_based(struct fc_span text);
 /* Parses to the end of the file. `text` holds the bytes already read from it, and is used as the
  * read buffer. Returns FC_E_BOUND with `error` for a line over 4 MiB, FC_E_IO (see errno),
  * FC_E_NOMEM, or an error of the parser or the callback. */
-FC_MUST_USE enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf *text,
-                                           struct fc_error *error);
+enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf *text,
+                               struct fc_error *error);
 
 #endif

@@ -31,9 +31,9 @@ enum { FC_RDF_EXPANDED_BYTES_MAX = 64 * 1024 * 1024, FC_RDF_EXPANSION_MAX = 128 
  * taken as a text that people really wrote: an odd value costs that value and is told there, and
  * several documents may follow each other; NULL: it is a fault, but for what JSON-LD leaves out by
  * its specification. */
-FC_MUST_USE enum fc_err fc_rdf_read(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
-                                    struct fc_span bytes, const char *base,
-                                    struct fc_rdf_diagnostics *odds, struct fc_error *fault);
+enum fc_err fc_rdf_read(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
+                        struct fc_span bytes, const char *base,
+                        struct fc_rdf_diagnostics *odds, struct fc_error *fault);
 
 /* The same, with what a text cannot say itself. */
 struct fc_rdf_from {
@@ -41,22 +41,22 @@ struct fc_rdf_from {
     const struct fc_contexts *contexts; /* where JSON-LD finds them; NULL: in the program alone */
     struct fc_rdf_lines *lines;         /* receives the line of each statement; may be NULL */
 };
-FC_MUST_USE enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
-                                         struct fc_span bytes, const struct fc_rdf_from *from,
-                                         struct fc_rdf_diagnostics *odds, struct fc_error *fault);
+enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
+                             struct fc_span bytes, const struct fc_rdf_from *from,
+                             struct fc_rdf_diagnostics *odds, struct fc_error *fault);
 
 /* Refuses a text of which anything would have to be mended or left out, also what JSON-LD leaves
  * out by its specification: FC_E_FORMAT, and all of it is in `odds`. What only the grammar forbids
  * is in the fault. */
-FC_MUST_USE enum fc_err fc_rdf_read_strictly(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
-                                             struct fc_span bytes, const struct fc_rdf_from *from,
-                                             struct fc_rdf_diagnostics *odds,
-                                             struct fc_error *fault);
+enum fc_err fc_rdf_read_strictly(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
+                                 struct fc_span bytes, const struct fc_rdf_from *from,
+                                 struct fc_rdf_diagnostics *odds,
+                                 struct fc_error *fault);
 
 /* Whether all of an XML document is in these bytes of UTF-8: FC_E_FORMAT with the fault when its
  * document type declares entities that are elsewhere, or parameter entities, which might, or it
  * says that it is in another encoding. What is no XML is for its reader to refuse. `external`:
  * where it says that more of its type is elsewhere. */
-FC_MUST_USE enum fc_err fc_rdf_xml_prolog(struct fc_span bytes, struct fc_span *external,
-                                          struct fc_error *fault);
+enum fc_err fc_rdf_xml_prolog(struct fc_span bytes, struct fc_span *external,
+                              struct fc_error *fault);
 #endif

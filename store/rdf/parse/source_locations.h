@@ -57,7 +57,7 @@ void fc_rdf_lines_mark(struct fc_rdf_lines *lines, const struct fc_rdf *rdf, uin
 
 /* Prepares lookups for the subjects in `subjects`, a bitmap indexed by term id, or for all if it is
  * NULL. Returns FC_E_NOMEM if memory runs out now or ran out while recording. */
-FC_MUST_USE enum fc_err fc_rdf_lines_select(struct fc_rdf_lines *lines, const uint8_t *subjects);
+enum fc_err fc_rdf_lines_select(struct fc_rdf_lines *lines, const uint8_t *subjects);
 
 struct fc_rdf_location {
     const char *file; /* NULL if unknown */

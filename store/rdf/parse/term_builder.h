@@ -43,55 +43,48 @@ static inline bool fc_rdf_is_strict(const struct fc_rdf_reader *reader)
 
 /* Reports a warning about `text`. In strict mode, sets `reader->fault` and returns FC_E_FORMAT
  * instead. */
-FC_MUST_USE enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader,
-                                          enum fc_rdf_diagnostic_kind kind, struct fc_span text,
-                                          struct fc_span detail);
+enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnostic_kind kind,
+                              struct fc_span text, struct fc_span detail);
 
 /* Resolves `text` against `reader->base`, and appends the result to `iri`. Lenient mode also
  * repairs it, with a warning. Appends nothing if the text is relative and there is no base. */
-FC_MUST_USE enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text,
-                                        struct fc_buf *iri);
+enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, struct fc_buf *iri);
 
 /* Interns a subject or object IRI. A relative one without a base is local to its document and
  * becomes a blank node, so that its statements are kept. */
-FC_MUST_USE enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri,
-                                         fc_rdf_id *id);
+enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id);
 
 /* Interns an object IRI, like fc_rdf_take_node. In lenient mode, a bare word such as <CSV> becomes
  * a literal if `property` expects a file type, as dct:format does. */
-FC_MUST_USE enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property,
-                                           struct fc_span iri, fc_rdf_id *id);
+enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property, struct fc_span iri,
+                               fc_rdf_id *id);
 
 /* Fast path: interns an IRI that needs no resolution or repair. Otherwise returns false and reports
  * nothing. */
 bool fc_rdf_take_plain(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id);
 
 /* Interns a property's IRI. */
-FC_MUST_USE enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span iri,
-                                             fc_rdf_id *id);
+enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id);
 
 /* Interns a blank node for a node whose IRI cannot be resolved. `label` identifies it in its
  * document. */
-FC_MUST_USE enum fc_err fc_rdf_take_unresolved(struct fc_rdf_reader *reader, struct fc_span label,
-                                               fc_rdf_id *id);
+enum fc_err fc_rdf_take_unresolved(struct fc_rdf_reader *reader, struct fc_span label,
+                                   fc_rdf_id *id);
 
 /* Interns a blank node. After the first document, labels get the document's number as a prefix:
  * "2/label". */
-FC_MUST_USE enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label,
-                                          fc_rdf_id *id);
+enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label, fc_rdf_id *id);
 
 /* Creates a fresh blank node. Its label has a colon, unlike a document's own labels. */
-FC_MUST_USE enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id);
+enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id);
 
 /* Interns a literal. A datatype or language that cannot be repaired is dropped, and the string is
  * kept. */
-FC_MUST_USE enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span text,
-                                            struct fc_span datatype, struct fc_span language,
-                                            fc_rdf_id *id);
+enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span text,
+                                struct fc_span datatype, struct fc_span language, fc_rdf_id *id);
 
 /* Adds a statement to reader->graph, unless one of its terms is FC_RDF_NONE. */
-FC_MUST_USE enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf_id p,
-                                           fc_rdf_id o);
+enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf_id p, fc_rdf_id o);
 
 /* Records the line on which a node's description begins. */
 static inline void fc_rdf_take_start(struct fc_rdf_reader *reader, fc_rdf_id node, unsigned line)
@@ -102,12 +95,12 @@ static inline void fc_rdf_take_start(struct fc_rdf_reader *reader, fc_rdf_id nod
 }
 
 /* Call after parsing. Drops references to unresolved nodes that have no statements of their own. */
-FC_MUST_USE enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader);
+enum fc_err fc_rdf_take_end(struct fc_rdf_reader *reader);
 
 /* One parser for each syntax or family; fc_rdf_read calls them. */
-FC_MUST_USE enum fc_err fc_rdf_read_turtle(struct fc_rdf_reader *reader, enum fc_rdf_syntax syntax,
-                                           struct fc_span bytes);
-FC_MUST_USE enum fc_err fc_rdf_read_xml(struct fc_rdf_reader *reader, struct fc_span bytes);
-FC_MUST_USE enum fc_err fc_rdf_read_json(struct fc_rdf_reader *reader, struct fc_span bytes);
+enum fc_err fc_rdf_read_turtle(struct fc_rdf_reader *reader, enum fc_rdf_syntax syntax,
+                               struct fc_span bytes);
+enum fc_err fc_rdf_read_xml(struct fc_rdf_reader *reader, struct fc_span bytes);
+enum fc_err fc_rdf_read_json(struct fc_rdf_reader *reader, struct fc_span bytes);
 
 #endif

@@ -38,25 +38,25 @@ bool fc_turtle_accept(struct fc_turtle_lexer *lexer, char c);
 bool fc_turtle_accept_keyword(struct fc_turtle_lexer *lexer, const char *word, bool any_case);
 
 /* Reads an IRI in angle brackets. */
-FC_MUST_USE enum fc_err fc_turtle_lex_iri(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
-                                          struct fc_span *iri);
+enum fc_err fc_turtle_lex_iri(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
+                              struct fc_span *iri);
 
 /* Reads a quoted string. If it tolerates a mistake, it sets `*warning` to a static message. */
-FC_MUST_USE enum fc_err fc_turtle_lex_string(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
-                                             struct fc_span *string, const char **warning);
+enum fc_err fc_turtle_lex_string(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
+                                 struct fc_span *string, const char **warning);
 
 /* Reads a prefixed name such as "dct:title". `*prefix` excludes the colon. */
-FC_MUST_USE enum fc_err fc_turtle_lex_name(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
-                                           struct fc_span *prefix, struct fc_span *local);
+enum fc_err fc_turtle_lex_name(struct fc_turtle_lexer *lexer, struct fc_buf *scratch,
+                               struct fc_span *prefix, struct fc_span *local);
 
 /* Reads a blank node label. `*label` excludes the "_:". */
-FC_MUST_USE enum fc_err fc_turtle_lex_blank(struct fc_turtle_lexer *lexer, struct fc_span *label);
+enum fc_err fc_turtle_lex_blank(struct fc_turtle_lexer *lexer, struct fc_span *label);
 
 /* Reads a language tag, after its "@". */
-FC_MUST_USE enum fc_err fc_turtle_lex_language(struct fc_turtle_lexer *lexer, struct fc_span *tag);
+enum fc_err fc_turtle_lex_language(struct fc_turtle_lexer *lexer, struct fc_span *tag);
 
 /* Reads a number, and sets `*type` to the IRI of its datatype. */
-FC_MUST_USE enum fc_err fc_turtle_lex_number(struct fc_turtle_lexer *lexer, struct fc_span *number,
-                                             const char **type);
+enum fc_err fc_turtle_lex_number(struct fc_turtle_lexer *lexer, struct fc_span *number,
+                                 const char **type);
 
 #endif

@@ -41,27 +41,25 @@ struct fc_turtle {
 
 /* Starts parsing `bytes`, which it borrows. `reader` determines how strict parsing is. Returns
  * FC_E_NOMEM on failure; call fc_turtle_finish even then. */
-FC_MUST_USE enum fc_err fc_turtle_init(struct fc_turtle *parser, struct fc_rdf_reader *reader,
-                                       enum fc_rdf_syntax syntax, struct fc_span bytes);
+enum fc_err fc_turtle_init(struct fc_turtle *parser, struct fc_rdf_reader *reader,
+                           enum fc_rdf_syntax syntax, struct fc_span bytes);
 void fc_turtle_finish(struct fc_turtle *parser);
 
 /* Call this for syntax that only Turtle and TriG have. It returns FC_E_FORMAT in strict N-Triples
  * and N-Quads. */
-FC_MUST_USE enum fc_err fc_turtle_check_abbreviation(struct fc_turtle *parser);
+enum fc_err fc_turtle_check_abbreviation(struct fc_turtle *parser);
 
 /* Reads the rest of a prefix or base directive. `has_at_sign` is true for "@prefix" and "@base",
  * which end with a full stop, and false for "PREFIX" and "BASE". */
-FC_MUST_USE enum fc_err fc_turtle_read_directive(struct fc_turtle *parser, bool is_prefix,
-                                                 bool has_at_sign);
+enum fc_err fc_turtle_read_directive(struct fc_turtle *parser, bool is_prefix, bool has_at_sign);
 
 /* Reads an IRI in angle brackets, or a prefixed name. If it cannot be resolved, lenient mode skips
  * a property (`is_property`), and turns any other into a blank node. */
-FC_MUST_USE enum fc_err fc_turtle_read_iri(struct fc_turtle *parser, bool is_property,
-                                           fc_rdf_id *id);
-FC_MUST_USE enum fc_err fc_turtle_read_blank(struct fc_turtle *parser, fc_rdf_id *id);
-FC_MUST_USE enum fc_err fc_turtle_read_literal(struct fc_turtle *parser, fc_rdf_id *id);
+enum fc_err fc_turtle_read_iri(struct fc_turtle *parser, bool is_property, fc_rdf_id *id);
+enum fc_err fc_turtle_read_blank(struct fc_turtle *parser, fc_rdf_id *id);
+enum fc_err fc_turtle_read_literal(struct fc_turtle *parser, fc_rdf_id *id);
 
 /* Reads a number, true or false, or else an IRI. */
-FC_MUST_USE enum fc_err fc_turtle_read_bare_term(struct fc_turtle *parser, fc_rdf_id *id);
+enum fc_err fc_turtle_read_bare_term(struct fc_turtle *parser, fc_rdf_id *id);
 
 #endif

@@ -22,9 +22,8 @@ struct fc_xml_events {
  * be NULL. Returns FC_E_FORMAT with `error` if the XML is malformed or truncated, or if it declares
  * external entities, parameter entities or an unsupported encoding (fc_rdf_xml_prolog). May also
  * return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
-                                           struct fc_rdf_diagnostics *diagnostics,
-                                           struct fc_error *error);
+enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
+                               struct fc_rdf_diagnostics *diagnostics, struct fc_error *error);
 
 /* Returns the part of a name after its prefix. */
 const char *fc_xml_local_name(const char *name);

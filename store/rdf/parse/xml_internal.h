@@ -25,8 +25,8 @@ void fc_xml_names_finish(struct fc_xml_names *names);
 
 /* Adds a declaration, copying its strings. Returns FC_E_BOUND if 4,096 are in scope already, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_xml_names_declare(struct fc_xml_names *names, struct fc_span prefix,
-                                             const char *iri, unsigned depth);
+enum fc_err fc_xml_names_declare(struct fc_xml_names *names, struct fc_span prefix, const char *iri,
+                                 unsigned depth);
 
 /* Removes the declarations of the element at `depth` and of the elements nested in it. */
 void fc_xml_names_leave(struct fc_xml_names *names, unsigned depth);
@@ -59,18 +59,16 @@ struct fc_xml_attributes {
 /* Sorts an element's attributes into `*attributes`, which must be zeroed, and reports invalid ones.
  * `pairs` has alternating names and values, and ends with NULL. Free the array of properties even
  * after a failure. Returns FC_E_FORMAT with details in the reader, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_xml_attributes_classify(struct fc_rdf_reader *reader,
-                                                   const struct fc_xml_names *names,
-                                                   const char **pairs,
-                                                   struct fc_xml_attributes *attributes);
+enum fc_err fc_xml_attributes_classify(struct fc_rdf_reader *reader,
+                                       const struct fc_xml_names *names, const char **pairs,
+                                       struct fc_xml_attributes *attributes);
 
 /* Resolves a name such as "dct:title" to a namespace and a local name. The default namespace
  * applies only to elements. If there is no namespace, sets `*ns` to NULL and reports that, which in
  * strict mode returns FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_xml_resolve_name(struct fc_rdf_reader *reader,
-                                            const struct fc_xml_names *names, const char *name,
-                                            bool is_element, const char **ns,
-                                            struct fc_span *local);
+enum fc_err fc_xml_resolve_name(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
+                                const char *name, bool is_element, const char **ns,
+                                struct fc_span *local);
 
 /* Whether a name is rdf:`word`. */
 bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word);
@@ -80,25 +78,22 @@ bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word);
 bool fc_xml_is_syntax_term(const char *ns, struct fc_span local);
 
 /* Reports skipped input; in strict mode that is an error. */
-FC_MUST_USE enum fc_err fc_xml_warn(struct fc_rdf_reader *reader, const char *name,
-                                    const char *message);
+enum fc_err fc_xml_warn(struct fc_rdf_reader *reader, const char *name, const char *message);
 
 /* -- xml_grammar.c ----------------------------------------------------------------------------- */
 
 struct fc_xml_grammar;
 
 /* The grammar borrows `reader`. Returns FC_E_NOMEM on failure; destroy the grammar even then. */
-FC_MUST_USE enum fc_err fc_xml_grammar_create(struct fc_rdf_reader *reader,
-                                              struct fc_xml_grammar **out);
+enum fc_err fc_xml_grammar_create(struct fc_rdf_reader *reader, struct fc_xml_grammar **out);
 void fc_xml_grammar_destroy(struct fc_xml_grammar *grammar); /* NULL is fine */
 
 /* The handlers of XML events. Their errors are fatal: FC_E_FORMAT or FC_E_BOUND with details in the
  * reader, or FC_E_NOMEM. `attributes` has alternating names and values, and ends with NULL. */
-FC_MUST_USE enum fc_err fc_xml_grammar_start(struct fc_xml_grammar *grammar, unsigned line,
-                                             const char *name, const char **attributes);
-FC_MUST_USE enum fc_err fc_xml_grammar_end(struct fc_xml_grammar *grammar, const char *name);
-FC_MUST_USE enum fc_err fc_xml_grammar_text(struct fc_xml_grammar *grammar, unsigned line,
-                                            struct fc_span text);
+enum fc_err fc_xml_grammar_start(struct fc_xml_grammar *grammar, unsigned line, const char *name,
+                                 const char **attributes);
+enum fc_err fc_xml_grammar_end(struct fc_xml_grammar *grammar, const char *name);
+enum fc_err fc_xml_grammar_text(struct fc_xml_grammar *grammar, unsigned line, struct fc_span text);
 void fc_xml_grammar_comment(struct fc_xml_grammar *grammar, const char *text);
 void fc_xml_grammar_instruction(struct fc_xml_grammar *grammar, const char *target,
                                 const char *data);
@@ -123,9 +118,8 @@ void fc_xml_literal_finish(struct fc_xml_literal *literal);
 
 /* These append one XML event each, and take the arguments of expat's handlers. `depth` is that of
  * the element in the document. */
-FC_MUST_USE enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal,
-                                             const struct fc_xml_names *names, const char *name,
-                                             const char **attributes, unsigned depth);
+enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc_xml_names *names,
+                                 const char *name, const char **attributes, unsigned depth);
 void fc_xml_literal_end(struct fc_xml_literal *literal, const char *name, unsigned depth);
 void fc_xml_literal_text(struct fc_xml_literal *literal, struct fc_span text);
 void fc_xml_literal_comment(struct fc_xml_literal *literal, const char *text);

@@ -32,15 +32,14 @@ struct fc_shacl_field {
 /* Builds the fields of all shapes that target the class or a superclass, following sh:node and
  * sh:and. They are sorted by sh:order, then required ones first, then by predicate. The caller
  * frees the array. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_class_fields(const struct fc_shacl_shapes *shapes,
-                                              const char *class_iri, struct fc_shacl_field **fields,
-                                              size_t *count);
+enum fc_err fc_shacl_class_fields(const struct fc_shacl_shapes *shapes, const char *class_iri,
+                                  struct fc_shacl_field **fields, size_t *count);
 
 /* Like fc_shacl_class_fields, but for one node shape. Shapes may be recursive, so the caller must
  * limit the depth of nested forms. */
-FC_MUST_USE enum fc_err fc_shacl_shape_fields(const struct fc_shacl_shapes *shapes,
-                                              const struct fc_shacl_shape *shape,
-                                              struct fc_shacl_field **fields, size_t *count);
+enum fc_err fc_shacl_shape_fields(const struct fc_shacl_shapes *shapes,
+                                  const struct fc_shacl_shape *shape,
+                                  struct fc_shacl_field **fields, size_t *count);
 
 /* The IRIs of the classes that active shapes target, sorted. */
 const char *const *fc_shacl_target_classes(const struct fc_shacl_shapes *shapes, size_t *count);

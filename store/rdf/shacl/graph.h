@@ -27,11 +27,10 @@ struct fc_shacl_graph { /* all zero is empty */
 
 /* Indexes `rdf`, which it borrows, reusing the memory of an earlier index. Can fail with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph,
-                                             const struct fc_rdf *rdf);
+enum fc_err fc_shacl_graph_index(struct fc_shacl_graph *graph, const struct fc_rdf *rdf);
 
 /* Adds the index by object unless it exists. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_graph_index_objects(struct fc_shacl_graph *graph);
+enum fc_err fc_shacl_graph_index_objects(struct fc_shacl_graph *graph);
 void fc_shacl_graph_finish(struct fc_shacl_graph *graph);
 
 /* These return the statements with the given subject `s`, predicate `p` or object `o`. The range is
@@ -45,7 +44,7 @@ struct fc_shacl_range fc_shacl_graph_incoming(const struct fc_shacl_graph *graph
 /* Lists the class `start`, followed by all its direct and indirect superclasses. If `subclasses` is
  * true, lists its subclasses instead, which needs the index by object. The list is empty if `start`
  * is FC_RDF_NONE. The caller frees the array. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id start,
-                                               bool subclasses, fc_rdf_id **classes, size_t *count);
+enum fc_err fc_shacl_graph_classes(const struct fc_shacl_graph *graph, fc_rdf_id start,
+                                   bool subclasses, fc_rdf_id **classes, size_t *count);
 
 #endif

@@ -139,9 +139,8 @@ struct fc_shacl_shapes;
  * Its statements count as part of every data graph for sh:class, class hierarchies and paths, but
  * targets never select its nodes for validation. Both graphs must be sorted (fc_rdf_sort). They are
  * borrowed, and must not change while the shapes exist. */
-FC_MUST_USE enum fc_err fc_shacl_compile(const struct fc_rdf *graph,
-                                         const struct fc_rdf *background,
-                                         struct fc_shacl_shapes **shapes);
+enum fc_err fc_shacl_compile(const struct fc_rdf *graph, const struct fc_rdf *background,
+                             struct fc_shacl_shapes **shapes);
 void fc_shacl_shapes_destroy(struct fc_shacl_shapes *shapes); /* NULL is fine */
 
 const struct fc_shacl_notice *fc_shacl_notices(const struct fc_shacl_shapes *shapes, size_t *count);

@@ -70,17 +70,16 @@ struct fc_shacl_options { /* all zero is the default */
 struct fc_shacl_validator;
 
 /* The shapes must outlive the validator. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
-                                                  struct fc_shacl_validator **validator);
+enum fc_err fc_shacl_validator_create(const struct fc_shacl_shapes *shapes,
+                                      struct fc_shacl_validator **validator);
 void fc_shacl_validator_destroy(struct fc_shacl_validator *validator); /* NULL is fine */
 
 /* Validates the default graph of `data`, which is sorted (fc_rdf_sort) and is only read. `options`
  * may be NULL. The report is valid until the next call, and while `data` is unchanged. It depends
  * only on the arguments and the shapes, never on earlier calls or a clock. Can fail with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator,
-                                          const struct fc_rdf *data,
-                                          const struct fc_shacl_options *options,
-                                          struct fc_shacl_report *report);
+enum fc_err fc_shacl_validate(struct fc_shacl_validator *validator, const struct fc_rdf *data,
+                              const struct fc_shacl_options *options,
+                              struct fc_shacl_report *report);
 
 #endif

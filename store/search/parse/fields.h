@@ -25,7 +25,7 @@ const char *fc_query_field_near(struct fc_span name);
 /* Finds a field by its localised name, as on the web page: a user who sees "Land" can type
  * "Land:Frankreich". Hyphens or underscores may join the words of a name. Returns FC_E_MISSING for
  * an unknown name. The names are in field_names.txt. */
-FC_MUST_USE enum fc_err fc_field_named(struct fc_span name, enum fc_query_field *field);
+enum fc_err fc_field_named(struct fc_span name, enum fc_query_field *field);
 
 /* Translates a localised value of the "state" filter into the value that queries use. Returns NULL
  * for an unknown name. The names are in state_names.txt. */

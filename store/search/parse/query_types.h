@@ -43,7 +43,7 @@ const char *fc_query_field_name(enum fc_query_field field); /* its name in queri
 /* The key of the message in node/web/i18n that names the field on the page; NULL for ANY. */
 const char *fc_query_field_message(enum fc_query_field field);
 /* FC_E_MISSING when there is no such field. */
-FC_MUST_USE enum fc_err fc_query_field_find(struct fc_span name, enum fc_query_field *field);
+enum fc_err fc_query_field_find(struct fc_span name, enum fc_query_field *field);
 
 enum fc_query_match {
     FC_QUERY_WORD,   /* all words of the value, folded, in any inflection */
@@ -186,8 +186,8 @@ struct fc_query_fault {
 void fc_query_init(struct fc_query *query);
 /* Parses `text` and adds its clauses. Text beyond the limits is dropped, which `fault` reports
  * unless NULL. FC_E_FORMAT: it is not UTF-8. */
-FC_MUST_USE enum fc_err fc_query_parse(struct fc_query *query, struct fc_span text,
-                                       struct fc_query_fault *fault);
+enum fc_err fc_query_parse(struct fc_query *query, struct fc_span text,
+                           struct fc_query_fault *fault);
 /* Brings a note up to date with the whole query, after filters have been added to the text's. */
 void fc_query_review_note(const struct fc_query *query, struct fc_query_fault *note);
 /* Validates and normalises a filter's value. Case is ignored, and '-' or '_' may replace a space.
@@ -204,12 +204,12 @@ bool fc_query_is_set(enum fc_query_field field);
 uint32_t fc_query_character(struct fc_span text, uint16_t at);
 /* Query building: adds a clause, and terms to the last clause. FC_E_BOUND; FC_E_ARG if the field
  * does not support the match type, or a value is empty or not UTF-8. */
-FC_MUST_USE enum fc_err fc_query_clause(struct fc_query *query, bool negated);
-FC_MUST_USE enum fc_err fc_query_choice(struct fc_query *query); /* a clause of a facet's values */
-FC_MUST_USE enum fc_err fc_query_term(struct fc_query *query, enum fc_query_field field,
-                                      enum fc_query_match match, struct fc_span value);
+enum fc_err fc_query_clause(struct fc_query *query, bool negated);
+enum fc_err fc_query_choice(struct fc_query *query); /* a clause of a facet's values */
+enum fc_err fc_query_term(struct fc_query *query, enum fc_query_field field,
+                          enum fc_query_match match, struct fc_span value);
 /* Excludes `word`, which an earlier result listed, from query expansion. */
-FC_MUST_USE enum fc_err fc_query_decline(struct fc_query *query, struct fc_span word);
+enum fc_err fc_query_decline(struct fc_query *query, struct fc_span word);
 /* Makes typed words match without expansion, like terms added by programs. */
 void fc_query_demand(struct fc_query *query);
 /* The default match type of a field with fixed values: the whole value, or its words for a
@@ -227,7 +227,7 @@ bool fc_query_set_unstated(struct fc_query *query, struct fc_span filter);
     "a filter of the query on an attribute, a place, the law or the monthly cost, such as arch"
 /* Whether a value contains anything searchable. */
 bool fc_query_has_word(struct fc_span value);
-FC_MUST_USE enum fc_err fc_query_range(struct fc_query *query, enum fc_query_field field,
-                                       int32_t low_day, int32_t high_day);
+enum fc_err fc_query_range(struct fc_query *query, enum fc_query_field field,
+                           int32_t low_day, int32_t high_day);
 
 #endif

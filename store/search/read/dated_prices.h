@@ -19,8 +19,7 @@ struct fc_dated_prices {
 };
 
 /* Reads them once for each part of a search, which keeps them. */
-FC_MUST_USE enum fc_err fc_dated_prices_get(struct fc_search_run *part,
-                                            const struct fc_dated_prices **out);
+enum fc_err fc_dated_prices_get(struct fc_search_run *part, const struct fc_dated_prices **out);
 void fc_dated_prices_destroy(struct fc_dated_prices *prices); /* NULL is fine */
 
 /* Returns the values of a dated document, or NULL if it has no price today. Sort them first. */
@@ -30,9 +29,9 @@ const struct fc_price_values *fc_dated_prices_find(const struct fc_dated_prices 
 
 /* Corrects the result of a filter on the stored values. It removes the dated documents from
  * `matches`, and adds those whose values today pass `test`. */
-FC_MUST_USE enum fc_err fc_dated_prices_correct(struct fc_search_run *part,
-                                                bool (*test)(const struct fc_price_values *values,
-                                                             const void *ctx),
-                                                const void *ctx, struct fc_docs *matches);
+enum fc_err fc_dated_prices_correct(struct fc_search_run *part,
+                                    bool (*test)(const struct fc_price_values *values,
+                                                 const void *ctx),
+                                    const void *ctx, struct fc_docs *matches);
 
 #endif

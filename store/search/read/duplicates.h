@@ -24,8 +24,7 @@ struct fc_duplicate {
 
 /* Lists all duplicates of `doc`, including itself, in order of preference. If it has none, `*count`
  * is 0 or 1. */
-FC_MUST_USE enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
-                                          struct fc_duplicate duplicates[FC_DUPLICATES_MAX],
-                                          uint32_t *count);
+enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
+                              struct fc_duplicate duplicates[FC_DUPLICATES_MAX], uint32_t *count);
 
 #endif

@@ -12,15 +12,14 @@ struct fc_search_counts;
 /* Reads the index once for any number of feeds. The result keeps a read transaction open, so
  * destroy it before the next write. Returns FC_E_MISSING while the index is being built, or the
  * store's errors. */
-FC_MUST_USE enum fc_err fc_search_counts_create(struct fc_replica *replica,
-                                                struct fc_search_counts **out);
+enum fc_err fc_search_counts_create(struct fc_replica *replica, struct fc_search_counts **out);
 void fc_search_counts_destroy(struct fc_search_counts *counts);
 
 uint64_t fc_search_counts_total(const struct fc_search_counts *counts);
 
 /* Counts one feed's entries, or gives 0 if the participant has no feed. Returns the store's
  * errors. */
-FC_MUST_USE enum fc_err fc_search_counts_of(const struct fc_search_counts *counts,
-                                            const struct fc_hash *participant, uint64_t *out);
+enum fc_err fc_search_counts_of(const struct fc_search_counts *counts,
+                                const struct fc_hash *participant, uint64_t *out);
 
 #endif

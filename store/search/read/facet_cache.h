@@ -40,9 +40,8 @@ struct fc_facet_counter {
  * - the search reads data that may still change;
  * - documents would have to be loaded, but the cache is full or the search has reached
  *   FC_FACET_CACHE_STEP_DOCS. */
-FC_MUST_USE enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache,
-                                             struct fc_search_run *run, const struct fc_docs *docs,
-                                             uint32_t chunk,
-                                             const struct fc_facet_counter *counter);
+enum fc_err fc_facet_cache_count(struct fc_facet_cache *cache, struct fc_search_run *run,
+                                 const struct fc_docs *docs, uint32_t chunk,
+                                 const struct fc_facet_counter *counter);
 
 #endif

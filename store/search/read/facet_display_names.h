@@ -14,7 +14,7 @@ extern const struct fc_cache_kind fc_spelling_cache;
  * index has it. The form is taken from a few documents that have the value, and is cached for the
  * next thousand commits. If those documents give the label or theme only as an IRI, the form is
  * that IRI. `*name` is owned by the search's result, or is `value` itself if no form was found. */
-FC_MUST_USE enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet,
-                                       struct fc_span value, struct fc_span *name);
+enum fc_err fc_run_spelled(struct fc_search_run *run, enum fc_facet facet, struct fc_span value,
+                           struct fc_span *name);
 
 #endif

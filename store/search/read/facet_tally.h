@@ -33,14 +33,13 @@ struct fc_tally {
 };
 
 /* Appends a value that is not in the tally yet. This and the next two fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_tally_append(struct fc_tally *tally, struct fc_counted value);
+enum fc_err fc_tally_append(struct fc_tally *tally, struct fc_counted value);
 
 /* Adds `count` to a value, which is appended if it is new. */
-FC_MUST_USE enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_counted *value,
-                                     uint64_t count);
+enum fc_err fc_tally_add(struct fc_tally *tally, const struct fc_counted *value, uint64_t count);
 
 /* Like fc_tally_add, for a value that has only a text. A count of 0 adds nothing. */
-FC_MUST_USE enum fc_err fc_tally_text(struct fc_tally *tally, struct fc_span text, uint64_t count);
+enum fc_err fc_tally_text(struct fc_tally *tally, struct fc_span text, uint64_t count);
 
 /* Removes the value with this text, if there is one. */
 void fc_tally_remove(struct fc_tally *tally, struct fc_span text);

@@ -55,9 +55,9 @@ void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_has
 
 /* Parses the uncompressed document `plain` with its supplement, caches the fields under `key`, and
  * points `*cached` at them. An unreadable document gives empty fields. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
-                                          struct fc_span plain, struct fc_span supplement,
-                                          const struct fc_cached_hit **cached);
+enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
+                              struct fc_span plain, struct fc_span supplement,
+                              const struct fc_cached_hit **cached);
 size_t fc_hit_cache_bytes(const struct fc_hit_cache *cache); /* as counted against the limit */
 
 #endif

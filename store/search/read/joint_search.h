@@ -63,25 +63,24 @@ static inline struct fc_search_run *fc_run_locate(const struct fc_search_run *ru
 /* Converts `part_docs` from the part's numbers to joint numbers, and adds them to `*joint`. An
  * offer that an earlier view also has is left out, so that it is found only once. Does nothing if
  * `part_docs` is NULL. Otherwise it creates `*joint` if that is NULL. */
-FC_MUST_USE enum fc_err fc_part_lift(const struct fc_search_run *part,
-                                     const struct fc_docs *part_docs, struct fc_docs **joint);
+enum fc_err fc_part_lift(const struct fc_search_run *part, const struct fc_docs *part_docs,
+                         struct fc_docs **joint);
 
 /* Calls fc_part_lift for `count` pairs of sets. It destroys those in `part_docs`, even on error. */
-FC_MUST_USE enum fc_err fc_part_lift_all(const struct fc_search_run *part,
-                                         struct fc_docs **part_docs, struct fc_docs **joint,
-                                         size_t count);
+enum fc_err fc_part_lift_all(const struct fc_search_run *part, struct fc_docs **part_docs,
+                             struct fc_docs **joint, size_t count);
 
 /* Sets part->found to those of the joint run's matches that belong to this part, in the part's own
  * numbers. */
-FC_MUST_USE enum fc_err fc_part_share_found(struct fc_search_run *part);
+enum fc_err fc_part_share_found(struct fc_search_run *part);
 
 /* Adds a part's matches to `docs`, in the part's own numbers. */
 typedef enum fc_err fc_part_finder(struct fc_search_run *part, const void *ctx,
                                    struct fc_docs *docs);
 
 /* Calls `find` for each part, and adds all matches to `docs`, in joint numbers. */
-FC_MUST_USE enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find,
-                                      const void *ctx, struct fc_docs *docs);
+enum fc_err fc_run_gather(struct fc_search_run *run, fc_part_finder *find, const void *ctx,
+                          struct fc_docs *docs);
 
 /* Whether any part has pending documents: new ones that are not yet merged into the index's main
  * rows. */

@@ -30,17 +30,15 @@ struct fc_key_columns {
 /* Gets the reader's cache, without the chunks that have no visible document. It is emptied if
  * document numbers may have been reassigned, which happens with a new index and after an aborted
  * transaction. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_key_columns_open(struct fc_search_run *run,
-                                            struct fc_key_columns **columns);
+enum fc_err fc_key_columns_open(struct fc_search_run *run, struct fc_key_columns **columns);
 void fc_key_columns_destroy(struct fc_key_columns *columns); /* NULL is fine */
 
 /* Caches the hashes of one feed's visible documents, and also their versions if `with_versions` is
  * set. `generation` identifies the feed, and `head` is its current version. Up to `lookups_max`
  * versions are looked up one by one; more are read in one pass over the feed. Returns the store's
  * errors, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_key_columns_fill(struct fc_key_columns *columns,
-                                            struct fc_search_run *run, uint32_t generation,
-                                            fc_version head, bool with_versions,
-                                            uint32_t lookups_max);
+enum fc_err fc_key_columns_fill(struct fc_key_columns *columns, struct fc_search_run *run,
+                                uint32_t generation, fc_version head, bool with_versions,
+                                uint32_t lookups_max);
 
 #endif

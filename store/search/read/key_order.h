@@ -31,39 +31,34 @@ struct fc_key_order {
 
 /* Sorts `docs`, skips the first `start`, and writes the next `count` to `page`. The set must have
  * at least `start + count` documents. */
-FC_MUST_USE enum fc_err fc_key_order_page(const struct fc_query_matches *matches,
-                                          const struct fc_docs *docs, struct fc_key_order order,
-                                          uint64_t start, size_t count,
-                                          struct fc_query_document *page);
+enum fc_err fc_key_order_page(const struct fc_query_matches *matches, const struct fc_docs *docs,
+                              struct fc_key_order order, uint64_t start, size_t count,
+                              struct fc_query_document *page);
 
 /* Narrows `docs` to those received from `low_ms` to `high_ms`, both included. */
-FC_MUST_USE enum fc_err fc_key_order_keep_times(const struct fc_query_matches *matches,
-                                                int64_t low_ms, int64_t high_ms, uint32_t few,
-                                                struct fc_docs *docs);
+enum fc_err fc_key_order_keep_times(const struct fc_query_matches *matches, int64_t low_ms,
+                                    int64_t high_ms, uint32_t few, struct fc_docs *docs);
 
 /* Sets `*docs` to a new set with those of `matches` that were received from `low_ms` to `high_ms`.
  * The caller destroys it, also on error. */
-FC_MUST_USE enum fc_err fc_key_order_matches_within(const struct fc_query_matches *matches,
-                                                    int64_t low_ms, int64_t high_ms,
-                                                    struct fc_docs **docs);
+enum fc_err fc_key_order_matches_within(const struct fc_query_matches *matches, int64_t low_ms,
+                                        int64_t high_ms, struct fc_docs **docs);
 
 /* Narrows `docs` to those that follow the position `after` in the order by arrival. */
-FC_MUST_USE enum fc_err fc_key_order_keep_after(const struct fc_query_matches *matches,
-                                                const struct fc_news_mark *after, uint32_t few,
-                                                struct fc_docs *docs);
+enum fc_err fc_key_order_keep_after(const struct fc_query_matches *matches,
+                                    const struct fc_news_mark *after, uint32_t few,
+                                    struct fc_docs *docs);
 
 struct fc_short_key { /* the first bytes of an entry's participant and key hash */
     uint8_t participant[6], key_hash[8];
 };
 
 /* Narrows `docs` to those from `low` to `high` in the order by key, both included. */
-FC_MUST_USE enum fc_err fc_key_order_keep_keys(const struct fc_query_matches *matches,
-                                               struct fc_short_key low, struct fc_short_key high,
-                                               uint32_t few, struct fc_docs *docs);
+enum fc_err fc_key_order_keep_keys(const struct fc_query_matches *matches, struct fc_short_key low,
+                                   struct fc_short_key high, uint32_t few, struct fc_docs *docs);
 
 /* When this node received the last change of an entry. */
-FC_MUST_USE enum fc_err fc_key_order_time(struct fc_replica *replica,
-                                          const struct fc_hash *participant, fc_version version,
-                                          uint64_t *time_ms);
+enum fc_err fc_key_order_time(struct fc_replica *replica, const struct fc_hash *participant,
+                              fc_version version, uint64_t *time_ms);
 
 #endif

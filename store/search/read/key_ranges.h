@@ -40,11 +40,10 @@ struct fc_key_ranges {
 /* Adds a page of documents to `out`: the `count` that follow the first `start` in ascending order.
  * Cached keys are truncated and may tie, so neighbours that tie with either end of the page are
  * added too. The caller must sort `out` by the full keys, and skip the first `*before`. */
-FC_MUST_USE enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t start,
-                                             size_t count, struct fc_docs *out, uint64_t *before);
+enum fc_err fc_key_ranges_select(const struct fc_key_ranges *ranges, uint64_t start, size_t count,
+                                 struct fc_docs *out, uint64_t *before);
 
 /* Adds to `out` the documents in the kept ranges. */
-FC_MUST_USE enum fc_err fc_key_ranges_filter(const struct fc_key_ranges *ranges,
-                                             struct fc_docs *out);
+enum fc_err fc_key_ranges_filter(const struct fc_key_ranges *ranges, struct fc_docs *out);
 
 #endif

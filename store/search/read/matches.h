@@ -26,7 +26,7 @@ struct fc_query_document {
 
 /* Finds the first match whose number is at least `from`. Returns FC_E_MISSING if there is none, or
  * the store's errors. */
-FC_MUST_USE enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
-                                              struct fc_query_document *document);
+enum fc_err fc_query_matches_from(const struct fc_query_matches *matches, uint32_t from,
+                                  struct fc_query_document *document);
 
 #endif

@@ -14,13 +14,13 @@ struct fc_member_word {
 void fc_members_destroy(struct fc_members *members); /* NULL is fine */
 
 /* Words that begin so, in order; borrowed for the length of the run. */
-FC_MUST_USE enum fc_err fc_run_member_words(struct fc_search_run *run, struct fc_span prefix,
-                                            const struct fc_member_word **words, uint32_t *count);
+enum fc_err fc_run_member_words(struct fc_search_run *run, struct fc_span prefix,
+                                const struct fc_member_word **words, uint32_t *count);
 /* Adds entries of a participant that could name a provider and name none: it stands for them. */
-FC_MUST_USE enum fc_err fc_run_member_docs(struct fc_search_run *run, uint32_t participant,
-                                           struct fc_docs *docs);
+enum fc_err fc_run_member_docs(struct fc_search_run *run, uint32_t participant,
+                               struct fc_docs *docs);
 /* The name of who published a document of `generation`, borrowed; empty: no member. */
-FC_MUST_USE enum fc_err fc_run_member_name(struct fc_search_run *run, uint32_t generation,
-                                           struct fc_span *name);
+enum fc_err fc_run_member_name(struct fc_search_run *run, uint32_t generation,
+                               struct fc_span *name);
 
 #endif

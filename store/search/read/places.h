@@ -34,35 +34,35 @@ struct fc_provider_place {
 void fc_places_destroy(struct fc_places *places); /* NULL is fine */
 
 /* Whether entries say under which identifiers participants are known. */
-FC_MUST_USE enum fc_err fc_run_has_places(struct fc_search_run *run, bool *any);
+enum fc_err fc_run_has_places(struct fc_search_run *run, bool *any);
 /* A hash that changes when the name of any document's provider may have changed. */
-FC_MUST_USE enum fc_err fc_run_places_digest(struct fc_search_run *run, uint64_t *digest);
+enum fc_err fc_run_places_digest(struct fc_search_run *run, uint64_t *digest);
 /* Whom a document of `generation` means, or anybody's with FC_PLACE_NOWHERE; NULL: not known here.
  * Makes the list of the commit at hand, if it is not there yet. */
-FC_MUST_USE enum fc_err fc_run_place(struct fc_search_run *run, struct fc_span provider,
-                                     uint32_t generation, const struct fc_provider_place **place);
+enum fc_err fc_run_place(struct fc_search_run *run, struct fc_span provider,
+                         uint32_t generation, const struct fc_provider_place **place);
 /* Where it is, which entries may agree on that do not agree on its name; empty: not known. */
-FC_MUST_USE enum fc_err fc_run_place_country(struct fc_search_run *run, struct fc_span provider,
-                                             uint32_t generation, struct fc_span *country);
+enum fc_err fc_run_place_country(struct fc_search_run *run, struct fc_span provider,
+                                 uint32_t generation, struct fc_span *country);
 /* Its name for people, borrowed for the length of the run; empty when there is none. */
-FC_MUST_USE enum fc_err fc_run_place_name(struct fc_search_run *run,
-                                          const struct fc_provider_place *place,
-                                          struct fc_span *name);
+enum fc_err fc_run_place_name(struct fc_search_run *run,
+                              const struct fc_provider_place *place,
+                              struct fc_span *name);
 /* Adds documents whose provider's entry is one of `named`. */
-FC_MUST_USE enum fc_err fc_run_places_named(struct fc_search_run *run, const struct fc_docs *named,
-                                            struct fc_docs *docs);
+enum fc_err fc_run_places_named(struct fc_search_run *run, const struct fc_docs *named,
+                                struct fc_docs *docs);
 /* Adds documents that mean one of these participants, each a bit by its place in the ledger, by
  * the identifier in its certificate. */
-FC_MUST_USE enum fc_err fc_run_places_certified(struct fc_search_run *run,
-                                                const struct fc_docs *members,
-                                                struct fc_docs *docs);
+enum fc_err fc_run_places_certified(struct fc_search_run *run,
+                                    const struct fc_docs *members,
+                                    struct fc_docs *docs);
 
 /* Documents that say no country and are located in one otherwise. */
 struct fc_located {
     char country[4];
     struct fc_docs *docs;
 };
-FC_MUST_USE enum fc_err fc_run_located(struct fc_search_run *run, const struct fc_located **list,
-                                       uint32_t *count);
+enum fc_err fc_run_located(struct fc_search_run *run, const struct fc_located **list,
+                           uint32_t *count);
 
 #endif

@@ -5,11 +5,11 @@
 #include "store/search/read/search_run.h"
 
 /* Adds the part's offers in the member's feed whose provider has one of its former names. */
-FC_MUST_USE enum fc_err fc_run_former_name_docs(struct fc_search_run *part,
-                                                const struct fc_hash *member, struct fc_docs *docs);
+enum fc_err fc_run_former_name_docs(struct fc_search_run *part, const struct fc_hash *member,
+                                    struct fc_docs *docs);
 
 /* The same for every renamed member that is now called `name`. */
-FC_MUST_USE enum fc_err fc_run_renamed_to(struct fc_search_run *part, struct fc_span name,
-                                          struct fc_docs *docs);
+enum fc_err fc_run_renamed_to(struct fc_search_run *part, struct fc_span name,
+                              struct fc_docs *docs);
 
 #endif

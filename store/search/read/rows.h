@@ -9,7 +9,7 @@
  * numbers. `item` is a word or a facet's value, and `tag` says which field or facet. rows[0] is the
  * main row. A large row may have a small "tail" row with its latest additions, which is rows[1].
  * `*count` is how many of the two exist. Both are borrowed from the store. */
-FC_MUST_USE enum fc_err fc_rows_of_item(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
-                                        struct fc_span item, struct fc_span rows[2], size_t *count);
+enum fc_err fc_rows_of_item(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
+                            struct fc_span item, struct fc_span rows[2], size_t *count);
 
 #endif

@@ -175,12 +175,12 @@ struct fc_ranked { /* a document of the page, in its order */
  * fc_run_prefetch_docs, fc_run_is_named and fc_run_content. The others need a part. */
 
 /* A row of the index. FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_run_get(struct fc_search_run *run, const struct fc_index_key *key,
-                                   struct fc_span *row);
+enum fc_err fc_run_get(struct fc_search_run *run, const struct fc_index_key *key,
+                       struct fc_span *row);
 /* The row that holds a document, and the document's record in it. FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_run_row(struct fc_search_run *run, uint32_t doc, struct fc_span *row);
-FC_MUST_USE enum fc_err fc_run_doc(struct fc_search_run *run, uint32_t doc,
-                                   struct fc_index_doc *out);
+enum fc_err fc_run_row(struct fc_search_run *run, uint32_t doc, struct fc_span *row);
+enum fc_err fc_run_doc(struct fc_search_run *run, uint32_t doc,
+                       struct fc_index_doc *out);
 /* Allocates memory owned by the result. Out of memory: returns NULL and sets run->err. */
 void *fc_run_take(struct fc_search_run *run, size_t size);
 struct fc_span fc_run_keep(struct fc_search_run *run, struct fc_span bytes);
@@ -194,15 +194,15 @@ static inline struct fc_span fc_run_value(const struct fc_search_run *run,
 void fc_run_also(struct fc_search_run *run, struct fc_span typed, struct fc_span word,
                  const char *language);
 /* Documents with texts in a language. */
-FC_MUST_USE enum fc_err fc_run_spoken(struct fc_search_run *run, int language,
-                                      const struct fc_docs **docs);
+enum fc_err fc_run_spoken(struct fc_search_run *run, int language,
+                          const struct fc_docs **docs);
 /* Like fc_run_item_chunk and fc_run_pending, for documents with texts in any of the languages. */
-FC_MUST_USE enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_t chunk,
-                                            struct fc_span term, uint32_t languages,
-                                            struct fc_docs *docs);
-FC_MUST_USE enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier,
-                                              struct fc_span term, uint32_t languages,
-                                              struct fc_docs *docs);
+enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_t chunk,
+                                struct fc_span term, uint32_t languages,
+                                struct fc_docs *docs);
+enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t tier,
+                                  struct fc_span term, uint32_t languages,
+                                  struct fc_docs *docs);
 /* An index term that counts only in texts of certain languages; 0 stands for all. */
 struct fc_spoken_term {
     struct fc_span text;
@@ -210,13 +210,13 @@ struct fc_spoken_term {
 };
 /* Of the documents that have texts in several languages, keeps those that have one of the terms in
  * a text of its language and of the set's tier. The detail tier is not narrowed. */
-FC_MUST_USE enum fc_err fc_run_keep_spoken(struct fc_search_run *run,
-                                           const struct fc_spoken_term *terms, size_t count,
-                                           struct fc_docs *tiers[FC_TIERS]);
+enum fc_err fc_run_keep_spoken(struct fc_search_run *run,
+                               const struct fc_spoken_term *terms, size_t count,
+                               struct fc_docs *tiers[FC_TIERS]);
 void fc_spoken_destroy(struct fc_spoken *spoken); /* NULL is fine */
 /* Fills `merged_chunks`. Document numbers are never reused, so most chunks of an old index are
  * empty. */
-FC_MUST_USE enum fc_err fc_run_find_chunks(struct fc_search_run *run);
+enum fc_err fc_run_find_chunks(struct fc_search_run *run);
 /* The first position in `merged_chunks` that has this chunk or a later one. */
 size_t fc_run_chunk_position(const struct fc_search_run *run, uint32_t chunk);
 /* Prefetches an item's rows (fc_kv_prefetch) in the chunks that `chunks` has a bit for
@@ -224,42 +224,42 @@ size_t fc_run_chunk_position(const struct fc_search_run *run, uint32_t chunk);
 void fc_run_prefetch_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
                           uint64_t chunks);
 /* Adds the documents that have an item, or all documents of a generation. */
-FC_MUST_USE enum fc_err fc_run_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
-                                    struct fc_docs *docs);
+enum fc_err fc_run_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
+                        struct fc_docs *docs);
 /* The same for one chunk's rows (the item's, or all with this key prefix), and for pending rows. */
-FC_MUST_USE enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
-                                          struct fc_span item, struct fc_docs *docs);
-FC_MUST_USE enum fc_err fc_run_prefix_chunk(struct fc_search_run *run, uint32_t chunk,
-                                            struct fc_index_key from, struct fc_docs *docs);
+enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t chunk,
+                              struct fc_span item, struct fc_docs *docs);
+enum fc_err fc_run_prefix_chunk(struct fc_search_run *run, uint32_t chunk,
+                                struct fc_index_key from, struct fc_docs *docs);
 void fc_run_pending(struct fc_search_run *run, uint8_t tag, struct fc_span item, bool prefix,
                     struct fc_docs *docs);
-FC_MUST_USE enum fc_err fc_run_generation(struct fc_search_run *run, uint32_t generation,
-                                          struct fc_docs *docs);
+enum fc_err fc_run_generation(struct fc_search_run *run, uint32_t generation,
+                              struct fc_docs *docs);
 /* Prefetches the entries of documents, and optionally their contents. */
 void fc_run_prefetch_docs(struct fc_search_run *run, const uint32_t *docs, size_t count,
                           bool contents);
 /* An entry; its row is borrowed from the store, which must not be written meanwhile. */
-FC_MUST_USE enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *place,
-                                     struct fc_entry *entry);
+enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *place,
+                         struct fc_entry *entry);
 void fc_run_text_finish(struct fc_run_text *text);
 /* The document's display fields, borrowed until the next call; NULL: its content is missing. Sets
  * `text->extras`. */
-FC_MUST_USE enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
-                                          const struct fc_index_doc *place,
-                                          const struct fc_entry *entry, struct fc_run_text *text,
-                                          const struct fc_cached_hit **cached);
+enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
+                              const struct fc_index_doc *place,
+                              const struct fc_entry *entry, struct fc_run_text *text,
+                              const struct fc_cached_hit **cached);
 /* A text as one line of limited length; owned by the result. */
 struct fc_span fc_run_one_line(struct fc_search_run *run, struct fc_span text);
 /* A document's name as one line; empty: it has none, or its content is missing. */
-FC_MUST_USE enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name);
+enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name);
 /* Whether that name, folded, equals the given one; nothing is allocated. */
-FC_MUST_USE enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc,
-                                        struct fc_span folded, bool *is);
+enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc,
+                            struct fc_span folded, bool *is);
 /* Replaces `text` with a document's. */
-FC_MUST_USE enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc,
-                                       struct fc_run_text *text);
+enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc,
+                           struct fc_run_text *text);
 /* fc_document_index_cached of that. FC_E_MISSING: it has no content. */
-FC_MUST_USE enum fc_err fc_run_text_read(
+enum fc_err fc_run_text_read(
     struct fc_search_run *part, const struct fc_run_text *text, struct fc_document *out,
     void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
 

@@ -42,22 +42,19 @@ bool fc_run_sorts_folded(const struct fc_search_run *run);
 /* Gets the name at which the cursor stands, borrowed. That is the cursor's full name if it has one.
  * Otherwise it is the name of document `doc` or, if that was deleted, the truncated copy in the
  * cursor. */
-FC_MUST_USE enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
-                                           const struct fc_name_cursor *cursor,
-                                           struct fc_span *name);
+enum fc_err fc_run_cursor_name(struct fc_search_run *run, uint32_t doc,
+                               const struct fc_name_cursor *cursor, struct fc_span *name);
 
 /* Lists up to `wanted` matches that follow the paging cursor. */
-FC_MUST_USE enum fc_err fc_run_by_name(struct fc_search_run *run,
-                                       const struct fc_name_cursor *cursor, uint32_t wanted,
-                                       struct fc_ranked *list, uint32_t *count);
+enum fc_err fc_run_by_name(struct fc_search_run *run, const struct fc_name_cursor *cursor,
+                           uint32_t wanted, struct fc_ranked *list, uint32_t *count);
 
 /* Like fc_run_by_name, in index order. */
-FC_MUST_USE enum fc_err fc_run_by_folded_name(struct fc_search_run *run,
-                                              const struct fc_name_cursor *cursor, uint32_t wanted,
-                                              struct fc_ranked *list, uint32_t *count);
+enum fc_err fc_run_by_folded_name(struct fc_search_run *run, const struct fc_name_cursor *cursor,
+                                  uint32_t wanted, struct fc_ranked *list, uint32_t *count);
 
 /* Makes the cursor for the page that starts after a document. */
-FC_MUST_USE enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
-                                           struct fc_name_cursor *cursor);
+enum fc_err fc_run_name_cursor(struct fc_search_run *run, uint32_t doc,
+                               struct fc_name_cursor *cursor);
 
 #endif

@@ -33,7 +33,7 @@ struct fc_column_walk {
 };
 
 bool fc_column_walk_next(struct fc_column_walk *walk);
-FC_MUST_USE enum fc_err fc_column_walk_end(struct fc_column_walk *walk);
+enum fc_err fc_column_walk_end(struct fc_column_walk *walk);
 
 static inline uint32_t fc_column_walk_value(const struct fc_column_walk *walk, uint32_t slot)
 {

@@ -14,25 +14,24 @@
 /* For each i below `count`, adds to docs[i] the documents whose number in `column` is values[i].
  * The column is read only once. The values are 32-bit hashes and can collide, so the caller must
  * verify the documents. */
-FC_MUST_USE enum fc_err fc_identifiers_find(const struct fc_query_matches *matches,
-                                            enum fc_column column, const uint32_t *values,
-                                            size_t count, struct fc_docs *const *docs);
+enum fc_err fc_identifiers_find(const struct fc_query_matches *matches, enum fc_column column,
+                                const uint32_t *values, size_t count, struct fc_docs *const *docs);
 
 /* Adds the documents that name this issuer. */
-FC_MUST_USE enum fc_err fc_identifiers_issued(const struct fc_query_matches *matches,
-                                              struct fc_span issuer, struct fc_docs *docs);
+enum fc_err fc_identifiers_issued(const struct fc_query_matches *matches, struct fc_span issuer,
+                                  struct fc_docs *docs);
 
 /* Adds the documents of a feed. */
-FC_MUST_USE enum fc_err fc_identifiers_published(const struct fc_query_matches *matches,
-                                                 const struct fc_feed *feed, struct fc_docs *docs);
+enum fc_err fc_identifiers_published(const struct fc_query_matches *matches,
+                                     const struct fc_feed *feed, struct fc_docs *docs);
 
 /* Narrows the matches themselves: to the Gaia-X documents if `gaia_x` is true, and otherwise to all
  * other documents. */
-FC_MUST_USE enum fc_err fc_identifiers_keep_gaia_x(struct fc_query_matches *matches, bool gaia_x);
+enum fc_err fc_identifiers_keep_gaia_x(struct fc_query_matches *matches, bool gaia_x);
 
 /* A copy of the open matches without the entries whose content is missing or withheld. The caller
  * destroys it, also on error. */
-FC_MUST_USE enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
-                                                    struct fc_docs **docs);
+enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
+                                        struct fc_docs **docs);
 
 #endif

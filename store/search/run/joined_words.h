@@ -10,12 +10,10 @@
 enum { FC_SPLIT_SAMPLE_DOCS_MAX = 24 };
 
 /* Adds to the unit of word `i` the documents that have it joined to a neighbour in the query. */
-FC_MUST_USE enum fc_err fc_joined_words_add(struct fc_typed_query *typed, size_t i,
-                                            struct fc_unit *unit);
+enum fc_err fc_joined_words_add(struct fc_typed_query *typed, size_t i, struct fc_unit *unit);
 
 /* Adds the documents that have word `i` as two words. They are unchecked (phrases.h), so the unit
  * must have all its other documents already. */
-FC_MUST_USE enum fc_err fc_split_word_add(struct fc_typed_query *typed, size_t i,
-                                          struct fc_unit *unit);
+enum fc_err fc_split_word_add(struct fc_typed_query *typed, size_t i, struct fc_unit *unit);
 
 #endif

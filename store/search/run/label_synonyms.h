@@ -9,8 +9,7 @@
 /* If query word number `word` is part of a label, adds the documents with that label's synonyms to
  * `unit`, which collects the word's documents. Call this for each word in order, and then free
  * `labels->found` with fc_unit_finish. */
-FC_MUST_USE enum fc_err fc_label_synonyms_add(struct fc_search_run *run,
-                                              struct fc_run_labels *labels, size_t word,
-                                              struct fc_unit *unit);
+enum fc_err fc_label_synonyms_add(struct fc_search_run *run, struct fc_run_labels *labels,
+                                  size_t word, struct fc_unit *unit);
 
 #endif

@@ -5,9 +5,9 @@
 #include "store/search/read/matches.h"
 
 /* Tests whether an entry matches. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
-                                             const struct fc_hash *participant,
-                                             const struct fc_hash *key_hash, bool *has);
+enum fc_err fc_query_matches_has(const struct fc_query_matches *matches,
+                                 const struct fc_hash *participant, const struct fc_hash *key_hash,
+                                 bool *has);
 
 /* Whether those tests have read as many documents as one request should. */
 bool fc_query_matches_are_spent(const struct fc_query_matches *matches);

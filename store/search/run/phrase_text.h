@@ -8,8 +8,8 @@
 bool fc_field_covers_tier(enum fc_query_field field, enum fc_document_tier tier);
 
 /* Tests whether `doc`, whose content is `text`, has the phrase. An unreadable one does not. */
-FC_MUST_USE enum fc_err fc_text_has_phrase(struct fc_search_run *run, uint32_t doc,
-                                           const struct fc_run_text *text,
-                                           const struct fc_phrase *phrase, bool *has);
+enum fc_err fc_text_has_phrase(struct fc_search_run *run, uint32_t doc,
+                               const struct fc_run_text *text, const struct fc_phrase *phrase,
+                               bool *has);
 
 #endif

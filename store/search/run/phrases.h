@@ -21,9 +21,8 @@ bool fc_term_is_phrase(const struct fc_query *query, const struct fc_query_term 
 /* Takes the documents that have all words of such a term. Narrows them to those that may have the
  * phrase or, if it is `negated`, to those that certainly do. The others in doubt become unchecked.
  */
-FC_MUST_USE enum fc_err fc_phrases_add_term(struct fc_search_run *run,
-                                            const struct fc_query_term *term, bool negated,
-                                            struct fc_docs *docs);
+enum fc_err fc_phrases_add_term(struct fc_search_run *run, const struct fc_query_term *term,
+                                bool negated, struct fc_docs *docs);
 
 /* Requires a phrase of the documents in `unchecked`, which the run takes over. `text` must last as
  * long as the run. */
@@ -33,7 +32,7 @@ void fc_phrases_require(struct fc_search_run *run, struct fc_span text, struct f
 void fc_phrases_exempt(struct fc_search_run *run, const struct fc_docs *docs);
 
 /* Checks all matches if they are few, or with `run->slice` as many as that allows (subset.h). */
-FC_MUST_USE enum fc_err fc_phrases_check_matches(struct fc_search_run *run);
+enum fc_err fc_phrases_check_matches(struct fc_search_run *run);
 
 bool fc_phrases_any_unchecked(const struct fc_search_run *run, const struct fc_docs *docs);
 bool fc_phrases_is_unchecked(const struct fc_search_run *run, uint32_t doc);
@@ -45,11 +44,11 @@ static inline bool fc_phrases_may_read(const struct fc_search_run *run)
 
 /* Checks a document if it is unchecked, whatever has been read so far. One that fails is removed
  * from the run's matches. */
-FC_MUST_USE enum fc_err fc_phrases_check(struct fc_search_run *run, uint32_t doc, bool *passes);
+enum fc_err fc_phrases_check(struct fc_search_run *run, uint32_t doc, bool *passes);
 
 /* Reads a document and looks for the phrase's text in it. */
-FC_MUST_USE enum fc_err fc_phrase_occurs(struct fc_search_run *run, const struct fc_phrase *phrase,
-                                         uint32_t doc, bool *occurs);
+enum fc_err fc_phrase_occurs(struct fc_search_run *run, const struct fc_phrase *phrase,
+                             uint32_t doc, bool *occurs);
 
 void fc_phrases_finish(struct fc_search_run *run);
 

@@ -13,24 +13,24 @@
  * cursor is of another query or of an index that was rebuilt: start again; FC_E_FORMAT: it is no
  * cursor; FC_E_BOUND, FC_E_ARG: beyond the limits above; FC_E_BOUND also for a page with an
  * `offset` that would be short (FC_QUERY_SHORT_PAGE); store errors. */
-FC_MUST_USE enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *query,
-                                     struct fc_query_result **result);
+enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *query,
+                         struct fc_query_result **result);
 
 /* One search of the public replica and a reader's private views, with the answer that one index of
  * all their entries would give. An entry that several views hold is taken from the first. A cursor
  * belongs to the views in this order. The calling thread must be the one that uses all of them.
  * Errors as above; FC_E_BOUND: over FC_QUERY_VIEWS_MAX views; FC_E_ARG: one is not a derived
  * replica. */
-FC_MUST_USE enum fc_err fc_query_run_with(struct fc_replica *replica,
-                                          struct fc_replica *const *views, size_t view_count,
-                                          const struct fc_query *query,
-                                          struct fc_query_result **result);
+enum fc_err fc_query_run_with(struct fc_replica *replica,
+                              struct fc_replica *const *views, size_t view_count,
+                              const struct fc_query *query,
+                              struct fc_query_result **result);
 
 /* The matches alone. `query` is borrowed, and the replica must not change, until they are closed.
  * Errors as fc_query_run, after which there is nothing to close. */
-FC_MUST_USE enum fc_err fc_query_matches_open(struct fc_replica *replica,
-                                              const struct fc_query *query,
-                                              struct fc_query_matches *matches);
+enum fc_err fc_query_matches_open(struct fc_replica *replica,
+                                  const struct fc_query *query,
+                                  struct fc_query_matches *matches);
 void fc_query_matches_close(struct fc_query_matches *matches); /* all zero is fine */
 
 #endif

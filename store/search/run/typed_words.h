@@ -43,6 +43,6 @@ int fc_typed_reader_language(const struct fc_query *query);
 
 /* Fills in `typed` from the query's search box clauses. It must be zeroed except for `run` and
  * `stemmer`. Only the member `word` of each sense is set; the caller looks up the meanings. */
-FC_MUST_USE enum fc_err fc_typed_read_words(struct fc_typed_query *typed);
+enum fc_err fc_typed_read_words(struct fc_typed_query *typed);
 
 #endif

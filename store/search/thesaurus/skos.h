@@ -14,6 +14,6 @@ size_t fc_skos_prune(struct fc_rdf *rdf);
 
 /* Builds a thesaurus, which the caller destroys. It sorts the graph as a side effect, and returns
  * the errors of fc_thesaurus_add_label. */
-FC_MUST_USE enum fc_err fc_skos_read(struct fc_rdf *rdf, struct fc_thesaurus **thesaurus);
+enum fc_err fc_skos_read(struct fc_rdf *rdf, struct fc_thesaurus **thesaurus);
 
 #endif

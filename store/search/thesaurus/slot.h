@@ -10,8 +10,7 @@ struct fc_thesaurus_slot;
 
 /* Creates an empty slot for the replica and for readers opened from now on. Destroy it after their
  * last search. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_thesaurus_slot_create(struct fc_replica *replica,
-                                                 struct fc_thesaurus_slot **slot);
+enum fc_err fc_thesaurus_slot_create(struct fc_replica *replica, struct fc_thesaurus_slot **slot);
 void fc_thesaurus_slot_destroy(struct fc_thesaurus_slot *slot); /* accepts NULL */
 
 /* Installs `thesaurus`, which may be NULL, and returns the previous one once the searches that use

@@ -7,12 +7,12 @@
 
 /* Appends the snapshot to an empty buffer. `source` identifies the SKOS files. Fails with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_thesaurus_encode(const struct fc_thesaurus *thesaurus,
-                                            struct fc_span source, struct fc_buf *out);
+enum fc_err fc_thesaurus_encode(const struct fc_thesaurus *thesaurus, struct fc_span source,
+                                struct fc_buf *out);
 
 /* Makes a thesaurus, which the caller destroys. Fails with FC_E_NOMEM, or with FC_E_STALE if the
  * snapshot is damaged, or was made from other files or by a program that stems differently. */
-FC_MUST_USE enum fc_err fc_thesaurus_decode(struct fc_span snapshot, struct fc_span source,
-                                            struct fc_thesaurus **thesaurus);
+enum fc_err fc_thesaurus_decode(struct fc_span snapshot, struct fc_span source,
+                                struct fc_thesaurus **thesaurus);
 
 #endif

@@ -37,7 +37,7 @@ struct fc_thesaurus_counts {
 struct fc_thesaurus;
 
 /* Creates an empty thesaurus. Fails with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_thesaurus_create(struct fc_thesaurus **thesaurus);
+enum fc_err fc_thesaurus_create(struct fc_thesaurus **thesaurus);
 void fc_thesaurus_destroy(struct fc_thesaurus *thesaurus); /* accepts NULL */
 
 /* The labels added from now on belong to a new concept. `scheme` identifies its vocabulary. */
@@ -45,9 +45,8 @@ void fc_thesaurus_begin_concept(struct fc_thesaurus *thesaurus, struct fc_span s
 
 /* Copies a label, unless the concept has it already. `tag` is its language, or NULL. Fails with
  * FC_E_NOMEM, or with FC_E_BOUND if the labels exceed 4 GiB. */
-FC_MUST_USE enum fc_err fc_thesaurus_add_label(struct fc_thesaurus *thesaurus,
-                                               struct fc_stemmer *stemmer, struct fc_span text,
-                                               const char *tag, bool preferred);
+enum fc_err fc_thesaurus_add_label(struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
+                                   struct fc_span text, const char *tag, bool preferred);
 
 struct fc_thesaurus_counts fc_thesaurus_counts(const struct fc_thesaurus *thesaurus);
 

@@ -13,19 +13,17 @@
  * public `replica` has now. Entries that have not been recorded count as the newest. If the public
  * index is rebuilt, those recorded earlier count as the oldest. Needs the view's write transaction,
  * and returns the store's errors. */
-FC_MUST_USE enum fc_err fc_arrival_mark_view(struct fc_replica *view,
-                                             const struct fc_replica *replica);
+enum fc_err fc_arrival_mark_view(struct fc_replica *view, const struct fc_replica *replica);
 
 struct fc_search_run;
 
 /* Gets a document's place in that order: a number that is unique in the search, and greater for
  * later documents. The document may have been deleted. */
-FC_MUST_USE enum fc_err fc_run_arrival(struct fc_search_run *run, uint32_t doc, uint64_t *arrival);
+enum fc_err fc_run_arrival(struct fc_search_run *run, uint32_t doc, uint64_t *arrival);
 
 /* Finds the first document of one replica whose place is at least `arrival`. `part` is the part of
  * a search that reads that replica, and `*doc` is in its numbering. If there is no such document,
  * `*doc` is the next unused number. */
-FC_MUST_USE enum fc_err fc_arrival_first_doc(struct fc_search_run *part, uint64_t arrival,
-                                             uint32_t *doc);
+enum fc_err fc_arrival_first_doc(struct fc_search_run *part, uint64_t arrival, uint32_t *doc);
 
 #endif

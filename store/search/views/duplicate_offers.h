@@ -16,6 +16,6 @@ void fc_copies_destroy(struct fc_copies *copies); /* NULL is fine */
  * - each part's `copies` to its documents that an earlier view has too;
  * - each part's `shown` to its other visible documents, in the numbering of the whole search;
  * - `run->seen` to the union of all `shown` sets. */
-FC_MUST_USE enum fc_err fc_run_join_seen(struct fc_search_run *run);
+enum fc_err fc_run_join_seen(struct fc_search_run *run);
 
 #endif

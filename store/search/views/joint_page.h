@@ -23,9 +23,9 @@ typedef enum fc_err fc_page_finder(struct fc_search_run *run, const struct fc_pa
  * Normally `find` gets that replica's part. When sorting by relevance it gets the joint run
  * instead, narrowed to that replica's matches, because only the joint run has the words'
  * weights. */
-FC_MUST_USE enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
-                                          const struct fc_page_start *start, uint32_t wanted,
-                                          struct fc_ranked *list, uint32_t *count);
+enum fc_err fc_run_joint_page(struct fc_search_run *run, fc_page_finder *find,
+                              const struct fc_page_start *start, uint32_t wanted,
+                              struct fc_ranked *list, uint32_t *count);
 
 /* Whether older documents come first on a tie. */
 static inline bool fc_sort_ascends(enum fc_query_sort sort)

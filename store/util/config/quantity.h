@@ -34,18 +34,18 @@ enum fc_quantity_syntax {
 
 /* Parses a quantity into its base unit. Zero needs no unit. Fails with FC_E_FORMAT if the text is
  * malformed, and with FC_E_BOUND if the value is above `max` or finer than the base unit. */
-FC_MUST_USE enum fc_err fc_quantity_read(enum fc_quantity_kind kind, enum fc_quantity_syntax syntax,
-                                         const char *text, uint64_t max, uint64_t *value);
+enum fc_err fc_quantity_read(enum fc_quantity_kind kind, enum fc_quantity_syntax syntax,
+                             const char *text, uint64_t max, uint64_t *value);
 
 /* As fc_quantity_read, for a count that is written in digits only. */
-FC_MUST_USE enum fc_err fc_number_read(const char *text, uint64_t max, uint64_t *out);
+enum fc_err fc_number_read(const char *text, uint64_t max, uint64_t *out);
 
 /* Parses a 32-bit count ("20") or a percentage up to 100 ("20%"). `*percent` says which it was. */
-FC_MUST_USE enum fc_err fc_number_share(const char *text, uint64_t *out, bool *percent);
+enum fc_err fc_number_share(const char *text, uint64_t *out, bool *percent);
 
 /* Reads FC_QUANTITY_SPACED without a limit; on failure `error` has a message for the user. */
-FC_MUST_USE enum fc_err fc_quantity_parse(enum fc_quantity_kind kind, const char *text,
-                                          uint64_t *value, struct fc_error *error);
+enum fc_err fc_quantity_parse(enum fc_quantity_kind kind, const char *text, uint64_t *value,
+                              struct fc_error *error);
 
 /* Formats a value in the largest unit that divides it. */
 enum { FC_QUANTITY_TEXT_MAX = 48 };

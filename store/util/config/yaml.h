@@ -34,14 +34,14 @@ struct fc_yaml_fault {
 /* Parses `text` into a tree, which the caller frees with fc_yaml_finish. Rejects anchors, aliases
  * and tags. An empty document is an empty map. Fails with FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM;
  * `root` is then empty. */
-FC_MUST_USE enum fc_err fc_yaml_parse(struct fc_span text, size_t bytes_max,
-                                      struct fc_yaml_node *root, struct fc_yaml_fault *error);
+enum fc_err fc_yaml_parse(struct fc_span text, size_t bytes_max, struct fc_yaml_node *root,
+                          struct fc_yaml_fault *error);
 
 /* Like fc_yaml_parse, but accepts aliases, and ignores tags and empty documents after the first. An
  * alias shares the anchored node's children, which count towards the limits only once. A small text
  * can therefore stand for a huge tree, so do not walk all of it. */
-FC_MUST_USE enum fc_err fc_yaml_parse_lenient(struct fc_span text, struct fc_yaml_node *root,
-                                              struct fc_yaml_fault *error);
+enum fc_err fc_yaml_parse_lenient(struct fc_span text, struct fc_yaml_node *root,
+                                  struct fc_yaml_fault *error);
 void fc_yaml_finish(struct fc_yaml_node *root);
 
 /* The value of a key; NULL if the key is missing or `map` is not a map. */

@@ -7,11 +7,11 @@
 
 /* The standard alphabet (section 4): written with padding, read with or without it. */
 void fc_base64_encode(struct fc_span bytes, struct fc_buf *out);
-FC_MUST_USE enum fc_err fc_base64_decode(struct fc_span text, struct fc_buf *out);
+enum fc_err fc_base64_decode(struct fc_span text, struct fc_buf *out);
 /* The URL-safe alphabet (section 5), without padding. */
 void fc_base64url_encode(struct fc_span bytes, struct fc_buf *out);
-FC_MUST_USE enum fc_err fc_base64url_decode(struct fc_span text, struct fc_buf *out);
+enum fc_err fc_base64url_decode(struct fc_span text, struct fc_buf *out);
 /* Either alphabet, up to the first padding character. */
-FC_MUST_USE enum fc_err fc_base64_any_decode(const char *text, struct fc_buf *out);
+enum fc_err fc_base64_any_decode(const char *text, struct fc_buf *out);
 
 #endif

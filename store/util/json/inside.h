@@ -7,11 +7,11 @@
 
 /* Reads any value, also a text or a number alone; of a name that is there twice, the last one
  * counts. FC_E_JSON, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_json_load(struct fc_span bytes, struct fc_json_value **value);
+enum fc_err fc_json_load(struct fc_span bytes, struct fc_json_value **value);
 /* Appends a value on one line without spaces. FC_E_JSON when the bytes are none; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_json_compact(struct fc_span bytes, struct fc_buf *out);
+enum fc_err fc_json_compact(struct fc_span bytes, struct fc_buf *out);
 /* The same over many lines, for people. */
-FC_MUST_USE enum fc_err fc_json_indent(struct fc_span bytes, struct fc_buf *out);
+enum fc_err fc_json_indent(struct fc_span bytes, struct fc_buf *out);
 
 enum fc_json_tree {
     FC_JSON_TREE_IN_PLACE, /* view.h: the text is not changed */
@@ -51,6 +51,6 @@ static inline const struct fc_json_view *fc_json_value_view(const struct fc_json
 const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser);
 /* The length, without trailing white space, of an array or object that certainly passes
  * fc_strict_check and contains nothing `unwanted` (enum fc_json_seen); otherwise 0. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_json_regular_len(struct fc_span text, unsigned unwanted, size_t *len);
+enum fc_err fc_json_regular_len(struct fc_span text, unsigned unwanted, size_t *len);
 
 #endif

@@ -17,11 +17,11 @@ enum {
 
 /* Appends the canonical form. FC_E_FORMAT with a sentence in `fault`: these bytes have none;
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_jcs_write(struct fc_span bytes, struct fc_buf *out,
-                                     struct fc_error *fault);
+enum fc_err fc_jcs_write(struct fc_span bytes, struct fc_buf *out,
+                         struct fc_error *fault);
 /* The same of a value that was read, of any kind. */
-FC_MUST_USE enum fc_err fc_jcs_write_view(const struct fc_json_view *value, struct fc_buf *out,
-                                          struct fc_error *fault);
+enum fc_err fc_jcs_write_view(const struct fc_json_view *value, struct fc_buf *out,
+                              struct fc_error *fault);
 /* A finite number as ECMAScript writes it (ECMA-262, Number::toString): the fewest digits that read
  * back as the same number and, of those, the closest. */
 char *fc_jcs_number(double value, char out[FC_JCS_NUMBER_BYTES]);

@@ -45,18 +45,18 @@ void fc_json_put_uint(struct fc_buf *out, uint64_t value);
 
 /* Prints the value, on one line or indented, with a newline, and empties the builder. FC_E_NOMEM,
  * FC_E_IO. */
-FC_MUST_USE enum fc_err fc_json_print(struct fc_json *json, FILE *out, bool indent);
+enum fc_err fc_json_print(struct fc_json *json, FILE *out, bool indent);
 
 /* Appends the value, on one line without a newline, and empties the builder. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_json_write(struct fc_json *json, struct fc_buf *out);
+enum fc_err fc_json_write(struct fc_json *json, struct fc_buf *out);
 
 /* -- reading ---------------------------------------------------------------------------------- */
 
 struct fc_json_value; /* opaque; children belong to the value that was parsed */
 /* Of text as programs save it (store/util/text_encoding.h). FC_E_JSON with `fault` filled in, if
  * not NULL; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_json_parse(struct fc_span bytes, struct fc_json_value **value,
-                                      struct fc_error *fault);
+enum fc_err fc_json_parse(struct fc_span bytes, struct fc_json_value **value,
+                          struct fc_error *fault);
 void fc_json_free(struct fc_json_value *value); /* NULL is fine */
 /* NULL when `value` is no object or has no such member. */
 const struct fc_json_value *fc_json_get(const struct fc_json_value *value, const char *key);
@@ -80,15 +80,15 @@ double fc_json_as_real(const struct fc_json_value *value); /* of an integer, too
 const char *fc_json_next(const struct fc_json_value *object, void **cursor,
                          const struct fc_json_value **value);
 /* Appends the value on one line. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_json_dump(const struct fc_json_value *value, struct fc_buf *out);
+enum fc_err fc_json_dump(const struct fc_json_value *value, struct fc_buf *out);
 /* Text of a member, NULL when it is absent or no text. */
 const char *fc_json_get_text(const struct fc_json_value *value, const char *key);
 const char *fc_json_as_text(const struct fc_json_value *value);
 /* FC_E_MISSING, FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_json_get_uint(const struct fc_json_value *value, const char *key,
-                                         uint64_t *out);
+enum fc_err fc_json_get_uint(const struct fc_json_value *value, const char *key,
+                             uint64_t *out);
 /* A member of 64 hexadecimal digits. FC_E_MISSING, FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_json_get_hex32(const struct fc_json_value *value, const char *key,
-                                          uint8_t out[32]);
+enum fc_err fc_json_get_hex32(const struct fc_json_value *value, const char *key,
+                              uint8_t out[32]);
 
 #endif

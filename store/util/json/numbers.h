@@ -14,6 +14,6 @@ bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number);
 
 /* Appends the text with each oversized number replaced by the nearest double. Returns FC_E_MISSING
  * if it has no such number, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_numbers_bring_in(struct fc_span text, struct fc_buf *out);
+enum fc_err fc_numbers_bring_in(struct fc_span text, struct fc_buf *out);
 
 #endif

@@ -38,14 +38,12 @@ struct fc_json_view {
  *
  * Fails with FC_E_JSON, FC_E_BOUND or FC_E_NOMEM. The first two are described in `error`, which may
  * be NULL, except when FC_E_BOUND means that the arena is full. */
-FC_MUST_USE enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_t *used,
-                                          const struct fc_json_view **value,
-                                          struct fc_error *error);
+enum fc_err fc_json_view_read(struct fc_arena *arena, struct fc_span text, size_t *used,
+                              const struct fc_json_view **value, struct fc_error *error);
 
 /* As fc_json_view_read, for a text that was already validated as UTF-8. `used` must not be NULL. */
-FC_MUST_USE enum fc_err fc_json_view_read_validated(struct fc_arena *arena, struct fc_span text,
-                                                    size_t *used, const struct fc_json_view **value,
-                                                    struct fc_error *error);
+enum fc_err fc_json_view_read_validated(struct fc_arena *arena, struct fc_span text, size_t *used,
+                                        const struct fc_json_view **value, struct fc_error *error);
 
 /* Appends the value on one line, numbers as they are written. */
 void fc_json_view_write(const struct fc_json_view *value, struct fc_buf *out);

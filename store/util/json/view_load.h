@@ -14,9 +14,8 @@ enum {
 /* Parses an object or array into the arena. Without `strict`, the first of two members with the
  * same name is kept, and a string ends at U+0000; with it, both are errors. Fails with FC_E_NOMEM,
  * or with FC_E_JSON or FC_E_BOUND and a description in `error`, which may be NULL. */
-FC_MUST_USE enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
-                                          const struct fc_json_view **value,
-                                          struct fc_error *error);
+enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool strict,
+                              const struct fc_json_view **value, struct fc_error *error);
 
 /* The functions below accept NULL. */
 

@@ -20,16 +20,15 @@ struct fc_directory { /* all zero is empty */
 /* Lists the entries whose names match a shell pattern, in the byte order of the names. "*" matches
  * hidden names too, but never "." or "..". The caller frees the list with fc_directory_finish.
  * Fails with FC_E_NOMEM, or with FC_E_MISSING or FC_E_IO and errno set; `*out` is then empty. */
-FC_MUST_USE enum fc_err fc_directory_list(const char *path, const char *pattern,
-                                          struct fc_directory *out);
+enum fc_err fc_directory_list(const char *path, const char *pattern, struct fc_directory *out);
 
 /* The same, but a path that is missing or is not a directory has no entries. */
-FC_MUST_USE enum fc_err fc_directory_list_if_any(const char *path, const char *pattern,
-                                                 struct fc_directory *out);
+enum fc_err fc_directory_list_if_any(const char *path, const char *pattern,
+                                     struct fc_directory *out);
 void fc_directory_finish(struct fc_directory *directory);
 
 /* Durably removes a file, or a directory with everything in it. Follows no symbolic links and
  * enters no other file system. Fails with FC_E_NOMEM, or with FC_E_IO and errno set. */
-FC_MUST_USE enum fc_err fc_directory_remove(const char *path);
+enum fc_err fc_directory_remove(const char *path);
 
 #endif

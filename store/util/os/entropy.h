@@ -5,6 +5,6 @@
 #include "store/util/bytes.h"
 
 /* Fills `out` with `len` random bytes. FC_E_IO when the kernel has none to give. */
-FC_MUST_USE enum fc_err fc_entropy_fill(void *out, size_t len);
+enum fc_err fc_entropy_fill(void *out, size_t len);
 
 #endif

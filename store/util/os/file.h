@@ -8,15 +8,15 @@
 
 /* Appends the file's bytes; "-" is standard input. FC_E_MISSING, FC_E_BOUND, FC_E_IO (errno says
  * more), FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_file_read(const char *path, size_t bytes_max, struct fc_buf *out);
+enum fc_err fc_file_read(const char *path, size_t bytes_max, struct fc_buf *out);
 /* As fc_err_text, but names the limit if this thread's last fc_file_read found a file too large. */
 const char *fc_file_err_text(enum fc_err err);
 /* Writes a new file beside it, syncs it, and renames it over `path`; "-" is standard output. A link
  * stays, and what it leads to is replaced; devices and pipes are written to. With `exclusive`,
  * FC_E_KNOWN when the file is there. FC_E_MISSING: its directory is not there; FC_E_FULL, FC_E_IO,
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_file_write(const char *path, struct fc_span bytes, unsigned mode,
-                                      bool exclusive);
+enum fc_err fc_file_write(const char *path, struct fc_span bytes, unsigned mode,
+                          bool exclusive);
 /* A file that is written piece by piece and takes its place as with fc_file_write, once it is
  * whole. The same errors. */
 struct fc_file_draft {
@@ -24,19 +24,19 @@ struct fc_file_draft {
     int fd;
     char *path, *beside; /* NULL: written into where it is */
 };
-FC_MUST_USE enum fc_err fc_file_draft_open(const char *path, struct fc_file_draft *draft);
+enum fc_err fc_file_draft_open(const char *path, struct fc_file_draft *draft);
 /* Not `whole`: what was there before stays, and FC_OK. */
-FC_MUST_USE enum fc_err fc_file_draft_close(struct fc_file_draft *draft, unsigned mode, bool whole);
+enum fc_err fc_file_draft_close(struct fc_file_draft *draft, unsigned mode, bool whole);
 /* Deletes a file so that it stays deleted after a power cut. FC_E_MISSING, FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_file_remove(const char *path);
+enum fc_err fc_file_remove(const char *path);
 /* Syncs the directory that holds `path`, so that a new name in it outlives a power cut. */
-FC_MUST_USE enum fc_err fc_file_sync_directory(const char *path);
+enum fc_err fc_file_sync_directory(const char *path);
 /* All bytes, whatever write(2) takes at a time. FC_E_FULL, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_file_write_all(int fd, struct fc_span bytes);
+enum fc_err fc_file_write_all(int fd, struct fc_span bytes);
 /* For who writes gigabytes in a row, after each piece: has the disk take them as they come. All at
  * once, at the sync in the end, they would keep it from everybody else's for seconds. `*sent` is 0
  * at first. FC_E_FULL, FC_E_IO: that sync may not say it again. */
-FC_MUST_USE enum fc_err fc_file_trickle(int fd, uint64_t *sent);
+enum fc_err fc_file_trickle(int fd, uint64_t *sent);
 /* What may still be written to the disk that `path` is on; 0: it cannot be told. */
 uint64_t fc_file_free_bytes(const char *path);
 /* The same with the disk's size, and for root with the part that only root may use. False if the

@@ -36,15 +36,15 @@ struct fc_output_file {
     struct fc_output_rule rule;
     char path[PATH_MAX]; /* after following links */
 };
-FC_MUST_USE enum fc_err fc_output_file_open(const char *path, struct fc_output_rule rule,
-                                            struct fc_output_file *file);
+enum fc_err fc_output_file_open(const char *path, struct fc_output_rule rule,
+                                struct fc_output_file *file);
 /* Unless `is_complete`, the old file stays, and the result is FC_OK. */
-FC_MUST_USE enum fc_err fc_output_file_close(struct fc_output_file *file, bool is_complete);
-FC_MUST_USE enum fc_err fc_output_file_write(const char *path, struct fc_output_rule rule,
-                                             struct fc_span bytes);
+enum fc_err fc_output_file_close(struct fc_output_file *file, bool is_complete);
+enum fc_err fc_output_file_write(const char *path, struct fc_output_rule rule,
+                                 struct fc_span bytes);
 
 /* Removes an outdated output, if there is one, under the same rule. */
-FC_MUST_USE enum fc_err fc_output_file_remove(const char *path, struct fc_output_rule rule);
+enum fc_err fc_output_file_remove(const char *path, struct fc_output_rule rule);
 
 /* A log grows in place, so that it is of use after an interruption. The old file is moved to its
  * copy's name at the start. If it needs no copy, it is deleted once the log is complete. */
@@ -55,10 +55,10 @@ struct fc_output_log {
     char earlier[PATH_MAX]; /* the old file to delete, or empty */
 };
 /* With `appends`, the old file is continued instead. The caller has checked its contents. */
-FC_MUST_USE enum fc_err fc_output_log_open(const char *path, struct fc_output_rule rule,
-                                           bool appends, struct fc_output_log *log);
+enum fc_err fc_output_log_open(const char *path, struct fc_output_rule rule, bool appends,
+                               struct fc_output_log *log);
 /* Does nothing if the log is closed or all zero. */
-FC_MUST_USE enum fc_err fc_output_log_close(struct fc_output_log *log, bool is_complete);
+enum fc_err fc_output_log_close(struct fc_output_log *log, bool is_complete);
 
 /* Marks a file that the command has just rewritten by other means. */
 void fc_output_file_mark(const char *path, struct fc_output_rule rule);

@@ -53,15 +53,15 @@ struct fc_spill_text { /* all zero is empty */
 };
 
 /* Appends the rest of a stream. Fails with FC_E_NOMEM, or with FC_E_IO and errno set. */
-FC_MUST_USE enum fc_err fc_spill_text_read(struct fc_spill_text *text, FILE *in);
+enum fc_err fc_spill_text_read(struct fc_spill_text *text, FILE *in);
 
 /* Appends the content of a file; "-" is standard input. Can also fail with FC_E_MISSING. */
-FC_MUST_USE enum fc_err fc_spill_text_load(struct fc_spill_text *text, const char *path);
+enum fc_err fc_spill_text_load(struct fc_spill_text *text, const char *path);
 
 /* As fc_spill_text_load, but a large file is mapped instead of copied, so it must not change while
  * `text` is in use. `text` must be empty. */
-FC_MUST_USE enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path);
-FC_MUST_USE enum fc_err fc_spill_text_add(struct fc_spill_text *text, struct fc_span bytes);
+enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path);
+enum fc_err fc_spill_text_add(struct fc_spill_text *text, struct fc_span bytes);
 
 static inline struct fc_span fc_spill_text_span(const struct fc_spill_text *text)
 {

@@ -33,17 +33,16 @@ struct fc_export_line_plan {
 struct fc_export_line;
 
 /* Copies `plan`. The caller destroys the pipeline. */
-FC_MUST_USE enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
-                                              struct fc_export_line **pipeline);
+enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
+                                  struct fc_export_line **pipeline);
 void fc_export_line_destroy(struct fc_export_line *pipeline); /* accepts NULL */
 
 /* Queues a copy of the document. Returns FC_E_NOMEM or a callback's error, which may concern an
  * earlier document. */
-FC_MUST_USE enum fc_err fc_export_line_add(struct fc_export_line *pipeline,
-                                           const struct fc_message_entry *entry,
-                                           struct fc_span content);
+enum fc_err fc_export_line_add(struct fc_export_line *pipeline,
+                               const struct fc_message_entry *entry, struct fc_span content);
 
 /* Waits until every added document has been output. */
-FC_MUST_USE enum fc_err fc_export_line_flush(struct fc_export_line *pipeline);
+enum fc_err fc_export_line_flush(struct fc_export_line *pipeline);
 
 #endif

@@ -10,20 +10,21 @@
  * versions may have been lost, since one of them may have removed a member from a group. That is
  * assumed if the peers did not answer, or if the old key has signed more versions than this node
  * holds. `key_report`, from fc_key_report_fetch, shows the latter. */
-FC_MUST_USE enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
-                                                   const struct fc_hash *participant,
-                                                   bool peers_answered, struct fc_span key_report);
+[[nodiscard]] enum fc_exit fc_groups_before_recovery(struct fc_cli *cli, struct fc_client *client,
+                                                     const struct fc_hash *participant,
+                                                     bool peers_answered,
+                                                     struct fc_span key_report);
 
 /* Withdraws a stolen reading key, so that nobody encrypts to it. `key` is the new feed key. */
-FC_MUST_USE enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client,
-                                                const struct fc_hash *participant,
-                                                const struct fc_publisher_options *key);
+[[nodiscard]] enum fc_exit fc_groups_withdraw_key(struct fc_cli *cli, struct fc_client *client,
+                                                  const struct fc_hash *participant,
+                                                  const struct fc_publisher_options *key);
 
 /* Finishes what a recovery left pending, provided that the old reading key is on this node:
  * replaces the withdrawn key and lists the groups' members. If `key` is NULL, the feed key in the
  * home is used. */
-FC_MUST_USE enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
-                                          const struct fc_hash *participant,
-                                          const struct fc_publisher_options *key);
+[[nodiscard]] enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
+                                            const struct fc_hash *participant,
+                                            const struct fc_publisher_options *key);
 
 #endif

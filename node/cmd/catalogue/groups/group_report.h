@@ -7,18 +7,18 @@
 #include "node/control/cli/client.h"
 
 /* Prints a group's members and whether each can read, and optionally its offers. */
-FC_MUST_USE enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
-                                              const struct fc_hash *provider, const char *name,
-                                              bool with_offers);
+[[nodiscard]] enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
+                                                const struct fc_hash *provider, const char *name,
+                                                bool with_offers);
 
 /* Prints one line for each group, the built-in one first. */
-FC_MUST_USE enum fc_exit fc_group_report_list(struct fc_cli *cli, struct fc_client *client,
-                                              const struct fc_hash *provider);
+[[nodiscard]] enum fc_exit fc_group_report_list(struct fc_cli *cli, struct fc_client *client,
+                                                const struct fc_hash *provider);
 
 /* Prints the members of each group but the built-in one, unless the output is JSON. The caller
  * reports errors; FC_E_DENIED means that the reading key is not on this node. */
-FC_MUST_USE enum fc_err fc_group_report_members(struct fc_cli *cli, struct fc_client *client,
-                                                const struct fc_hash *provider);
+enum fc_err fc_group_report_members(struct fc_cli *cli, struct fc_client *client,
+                                    const struct fc_hash *provider);
 
 /* Asks the node for the providers whose groups it cannot keep up to date, and adds them to `json`,
  * or prints them if that is NULL. */

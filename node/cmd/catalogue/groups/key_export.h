@@ -6,12 +6,13 @@
 #include "node/control/cli/client.h"
 
 /* Writes the participant's current reading key to a new file that only its owner can read. */
-FC_MUST_USE enum fc_exit fc_reading_key_export(struct fc_cli *cli, struct fc_client *client,
-                                               const struct fc_hash *participant, const char *file);
+[[nodiscard]] enum fc_exit fc_reading_key_export(struct fc_cli *cli, struct fc_client *client,
+                                                 const struct fc_hash *participant,
+                                                 const char *file);
 
 /* Writes the home's reading, recovery and governor keys to a folder. Identical copies that are
  * already there are accepted. */
-FC_MUST_USE enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder);
+[[nodiscard]] enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder);
 
 /* Returns whether the file is an exported reading key; if so, sets its participant and public
  * key. */
@@ -19,11 +20,11 @@ bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
                              struct fc_key *public_key);
 
 /* Copies an exported reading key into the home. */
-FC_MUST_USE enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file);
+[[nodiscard]] enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file);
 
 /* Installs an exported reading key, or all of those in a folder. Then finishes any work on the
  * groups that has been waiting for the key since a recovery (fc_groups_resume). */
-FC_MUST_USE enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client,
-                                               const char *path);
+[[nodiscard]] enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client,
+                                                 const char *path);
 
 #endif

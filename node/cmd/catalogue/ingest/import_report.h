@@ -19,8 +19,8 @@ void fc_import_report_refusal(struct fc_cli *cli, const struct fc_import_report 
 /* Prints the report, as JSON with --json. Returns FC_EXIT_OK if everything was imported. If entries
  * failed, values were lost or pages are missing, returns FC_EXIT_PARTLY, or FC_EXIT_USAGE if no
  * entry succeeded. */
-FC_MUST_USE enum fc_exit fc_import_report_print(struct fc_cli *cli,
-                                                const struct fc_import_report *report);
+[[nodiscard]] enum fc_exit fc_import_report_print(struct fc_cli *cli,
+                                                  const struct fc_import_report *report);
 
 /* Runs a spreadsheet import, prints its problems and its result, and returns the exit status. This
  * function sets the callbacks in `import`. It is defined in sheet_report.c. */

@@ -16,7 +16,7 @@ struct fc_reporter fc_cli_reporter(struct fc_cli *cli);
 
 /* Gets the folder of JSON-LD contexts, or "" if none is configured; the caller frees it. On
  * failure, prints the error and sets cli->status. */
-FC_MUST_USE enum fc_err fc_context_folder(struct fc_cli *cli, char **folder);
+enum fc_err fc_context_folder(struct fc_cli *cli, char **folder);
 
 /* The options that select the signing key. A command that uses them puts FC_PUBLISHER_OPTIONS in
  * its option table, and gives its `struct input` a member of this type named `key`. */
@@ -41,23 +41,20 @@ struct fc_publisher_options {
 
 /* Gets the path of the key that the options select; the caller frees it. On failure, prints the
  * error and sets cli->status. */
-FC_MUST_USE enum fc_err fc_publisher_key_path(struct fc_cli *cli,
-                                              const struct fc_publisher_options *options,
-                                              char **path);
+enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_options *options,
+                                  char **path);
 
 /* Whether keys/feed-NAME.key exists. */
 bool fc_publisher_has_key(const struct fc_home *home, const char *name);
 
 /* Opens a publisher for the selected key and its participant; release it with fc_publisher_close.
  * On failure, prints the error and sets cli->status. */
-FC_MUST_USE enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
-                                          const struct fc_publisher_options *options,
-                                          struct fc_publisher *out);
+enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_publisher_options *options, struct fc_publisher *out);
 
 /* Like fc_publisher_open, but opens its own client. Release both with fc_publisher_disconnect. */
-FC_MUST_USE enum fc_err fc_publisher_connect(struct fc_cli *cli,
-                                             const struct fc_publisher_options *options,
-                                             struct fc_publisher *out);
+enum fc_err fc_publisher_connect(struct fc_cli *cli, const struct fc_publisher_options *options,
+                                 struct fc_publisher *out);
 
 /* For an option table whose `struct input` has a struct fc_audience named `audience`. */
 /* clang-format off */

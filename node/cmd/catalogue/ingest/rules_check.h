@@ -29,8 +29,8 @@ void fc_conformity_finish(struct fc_conformity *check);
 /* Validates the document in `input`. Messages call the document `place`. Sets `*refused` if the
  * check is strict and the document fails it. A document that cannot be parsed does not count as
  * failed, because the caller reports it. Returns an error only if the validator itself fails. */
-FC_MUST_USE enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
-                                            const struct fc_judge_input *input, bool *refused);
+enum fc_err fc_conformity_check(struct fc_conformity *check, const char *place,
+                                const struct fc_judge_input *input, bool *refused);
 
 /* Prints a brief note if some documents failed a check that is not strict. */
 void fc_conformity_warn(const struct fc_conformity *check);

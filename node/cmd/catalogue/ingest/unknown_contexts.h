@@ -28,7 +28,7 @@ void fc_named_contexts_finish(struct fc_named_contexts *contexts);
 
 /* Reads the document of the entry `key` in the feed of `publisher`. A struct fc_contexts uses this
  * callback to find contexts that were published as entries. `client` is a struct fc_client. */
-FC_MUST_USE enum fc_err fc_context_entry(void *client, const struct fc_hash *publisher,
-                                         struct fc_span key, struct fc_buf *content);
+enum fc_err fc_context_entry(void *client, const struct fc_hash *publisher, struct fc_span key,
+                             struct fc_buf *content);
 
 #endif

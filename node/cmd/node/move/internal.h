@@ -134,20 +134,19 @@ enum fc_exit fc_move_copy(struct fc_move *move, struct fc_client *client, struct
 /* A step, such as the group of a certain name, is marked in the new home when it is complete. It is
  * never repeated, so that nothing comes back that was withdrawn in the new federation. */
 bool fc_copy_is_done(const struct fc_copy *copy, const char *step, const char *name);
-FC_MUST_USE enum fc_err fc_copy_set_done(const struct fc_copy *copy, const char *step,
-                                         const char *name);
+enum fc_err fc_copy_set_done(const struct fc_copy *copy, const char *step, const char *name);
 
 /* Documents are added between fc_copy_begin and fc_copy_end. `group` is NULL for public ones.
  * fc_copy_end takes the result so far, and adds to `*count` how many were published. */
-FC_MUST_USE enum fc_err fc_copy_begin(struct fc_copy *copy, const char *group);
-FC_MUST_USE enum fc_err fc_copy_add(struct fc_copy *copy, const struct fc_entry *entry,
-                                    struct fc_span document, uint64_t *count);
-FC_MUST_USE enum fc_err fc_copy_end(struct fc_copy *copy, enum fc_err err, uint64_t *count);
+enum fc_err fc_copy_begin(struct fc_copy *copy, const char *group);
+enum fc_err fc_copy_add(struct fc_copy *copy, const struct fc_entry *entry, struct fc_span document,
+                        uint64_t *count);
+enum fc_err fc_copy_end(struct fc_copy *copy, enum fc_err err, uint64_t *count);
 
 /* Reports an entry whose document the origin does not give. `why` is FC_E_WITHHELD or another
  * error of reading it. */
-FC_MUST_USE enum fc_err fc_copy_leave_entry(struct fc_copy *copy,
-                                            const struct fc_message_entry *entry, enum fc_err why);
+enum fc_err fc_copy_leave_entry(struct fc_copy *copy, const struct fc_message_entry *entry,
+                                enum fc_err why);
 
 /* -- groups.c, sources.c, status_lists.c ------------------------------------------------------- */
 
@@ -155,9 +154,9 @@ FC_MUST_USE enum fc_err fc_copy_leave_entry(struct fc_copy *copy,
 enum fc_exit fc_copy_install_reading_keys(const struct fc_copy *copy);
 
 /* These three return the errors of files and of either node. */
-FC_MUST_USE enum fc_err fc_copy_groups(struct fc_copy *copy);
-FC_MUST_USE enum fc_err fc_copy_sources(struct fc_copy *copy);
-FC_MUST_USE enum fc_err fc_copy_status_lists(struct fc_copy *copy);
+enum fc_err fc_copy_groups(struct fc_copy *copy);
+enum fc_err fc_copy_sources(struct fc_copy *copy);
+enum fc_err fc_copy_status_lists(struct fc_copy *copy);
 
 /* -- report.c ---------------------------------------------------------------------------------- */
 

@@ -33,25 +33,24 @@ bool fc_backup_is_incomplete(const char *path);
 
 /* Creates the directory and marks it as incomplete. The caller closes the descriptor `*lock` when
  * done. Returns FC_E_KNOWN if the path exists, or another file error with errno set. */
-FC_MUST_USE enum fc_err fc_backup_begin(const char *path, const struct fc_key *node_key, int *lock);
+enum fc_err fc_backup_begin(const char *path, const struct fc_key *node_key, int *lock);
 
 /* Durably marks the backup as complete. Returns file errors. */
-FC_MUST_USE enum fc_err fc_backup_complete(const char *path);
+enum fc_err fc_backup_complete(const char *path);
 
 /* Deletes the backup's files, and then the directory. Returns FC_E_KNOWN if the directory remains
  * because it holds other files, or another file error. */
-FC_MUST_USE enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key);
+enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key);
 
 /* Copies fedcat.yaml and bootstrap.json, where the source has them and the target does not. Returns
  * file errors. */
-FC_MUST_USE enum fc_err fc_backup_copy_settings(const char *from, const char *to);
+enum fc_err fc_backup_copy_settings(const char *from, const char *to);
 
 /* Opens a copy of a store, which the caller closes. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_backup_open_store(const char *path, struct fc_replica **replica);
+enum fc_err fc_backup_open_store(const char *path, struct fc_replica **replica);
 
 /* Checks every page, record and entry of an open copy, and with `checks_index` its search index.
  * Returns FC_E_CORRUPT or another error of the store, with the first problem in `error`. */
-FC_MUST_USE enum fc_err fc_backup_verify(struct fc_replica *replica, bool checks_index,
-                                         struct fc_error *error);
+enum fc_err fc_backup_verify(struct fc_replica *replica, bool checks_index, struct fc_error *error);
 
 #endif

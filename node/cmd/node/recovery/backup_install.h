@@ -15,6 +15,6 @@ enum fc_exit fc_backup_install(struct fc_cli *cli, const char *backup, bool forc
                                bool caller_continues);
 
 /* Renames the home's store, if it has one, and says so. Fails with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_backup_rename_old_store(struct fc_cli *cli);
+enum fc_err fc_backup_rename_old_store(struct fc_cli *cli);
 
 #endif

@@ -10,21 +10,19 @@
 #include "store/util/json/json.h"
 
 /* Copies the sources into the backup, without their secrets. Returns file errors. */
-FC_MUST_USE enum fc_err fc_backup_sources_save(const struct fc_home *home,
-                                               const struct fc_home *backup);
+enum fc_err fc_backup_sources_save(const struct fc_home *home, const struct fc_home *backup);
 
 /* Adds the backup's sources, keeping those that the home already has. `replica` is the backup's
  * store. Returns file errors. */
-FC_MUST_USE enum fc_err fc_backup_sources_restore(const struct fc_home *home,
-                                                  const struct fc_home *backup,
-                                                  const struct fc_json_value *inventory,
-                                                  struct fc_replica *replica);
+enum fc_err fc_backup_sources_restore(const struct fc_home *home, const struct fc_home *backup,
+                                      const struct fc_json_value *inventory,
+                                      struct fc_replica *replica);
 
 /* Adds one of the backup's sources, whose settings no peer can confirm. The caller has set
  * `source->restored`, and has written its list of keys. Returns file errors. */
-FC_MUST_USE enum fc_err fc_backup_source_add_unconfirmed(const struct fc_home *home,
-                                                         const struct fc_home *backup,
-                                                         struct fc_source *source);
+enum fc_err fc_backup_source_add_unconfirmed(const struct fc_home *home,
+                                             const struct fc_home *backup,
+                                             struct fc_source *source);
 
 /* Warns of each source of the backup that the home lacks. */
 void fc_backup_sources_warn_removed(const struct fc_cli *cli, const struct fc_home *backup);

@@ -44,8 +44,8 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
                               const struct fc_owners *owners, uint64_t wait_ms);
 
 /* Copies the survey's current state into `run`. With `restart`, the node begins a new survey. */
-FC_MUST_USE enum fc_err fc_catch_up_poll(struct fc_client *client, const struct fc_owners *owners,
-                                         bool restart, struct fc_catch_up *run);
+enum fc_err fc_catch_up_poll(struct fc_client *client, const struct fc_owners *owners, bool restart,
+                             struct fc_catch_up *run);
 
 /* Prints `heading` and the nodes that are silent, ahead or behind, one per line, if there are
  * any. */

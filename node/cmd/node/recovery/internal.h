@@ -83,8 +83,8 @@ enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup, uint64
 
 /* Restores the inventory, sources and marks. `replica` is the backup's store. If the home is the
  * one that was backed up, it keeps its own sources and marks. Returns file errors. */
-FC_MUST_USE enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
-                                             struct fc_replica *replica);
+enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
+                                 struct fc_replica *replica);
 
 /* Whether the backed-up node had this reading key of the participant, or had exported it
  * earlier. */
@@ -126,16 +126,15 @@ enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledg
 
 /* Sets `*id` to a hash of the backup's database. Returns FC_E_MISSING if the backup has no
  * database, or another file error. */
-FC_MUST_USE enum fc_err fc_restoring_hash_backup(const char *backup, struct fc_hash *id);
+enum fc_err fc_restoring_hash_backup(const char *backup, struct fc_hash *id);
 
 /* Records in HOME/restoring that the backup `id` is being restored. `guided` is true for a restore
  * with --recovery, which also replaces the keys. Returns file errors. */
-FC_MUST_USE enum fc_err fc_restoring_begin(const struct fc_home *home, const struct fc_hash *id,
-                                           bool guided);
+enum fc_err fc_restoring_begin(const struct fc_home *home, const struct fc_hash *id, bool guided);
 /* Whether a restore of the backup `id` was begun and is not finished. A guided restore finishes
  * with fc_restoring_end. Any other finishes when the node has caught up with its peers. */
 bool fc_restoring_is_unfinished(const struct fc_home *home, const struct fc_hash *id);
 /* Removes HOME/restoring. */
-FC_MUST_USE enum fc_err fc_restoring_end(const struct fc_home *home);
+enum fc_err fc_restoring_end(const struct fc_home *home);
 
 #endif

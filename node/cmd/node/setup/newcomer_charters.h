@@ -16,8 +16,8 @@
 #include "node/state/config/bootfile.h"
 
 /* Adds this node's charters and privacy rule to a bootstrap file. Returns the client's errors. */
-FC_MUST_USE enum fc_err fc_newcomer_charters_export(struct fc_cli *cli, struct fc_client *client,
-                                                    struct fc_bootfile *boot);
+enum fc_err fc_newcomer_charters_export(struct fc_cli *cli, struct fc_client *client,
+                                        struct fc_bootfile *boot);
 
 /* Whether `boot` contains the charter with this hash. If it does not, `*last` is the hash of the
  * latest charter in `boot`. */

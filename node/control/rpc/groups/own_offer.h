@@ -34,6 +34,6 @@ struct fc_own_export {
 void fc_own_export_ask(const struct fc_own_export *export, struct fc_buf *arguments);
 
 /* Reads the response. Returns FC_E_FORMAT if it is malformed. */
-FC_MUST_USE enum fc_err fc_own_export_take(struct fc_own_export *export, struct fc_unpack *in);
+enum fc_err fc_own_export_take(struct fc_own_export *export, struct fc_unpack *in);
 
 #endif

@@ -30,7 +30,7 @@ typedef void fc_unattended_visitor(void *ctx, const struct fc_unattended_groups 
 
 /* Calls `visit` for each provider with unattended groups. Returns the store's errors or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
-                                                  fc_unattended_visitor *visit, void *ctx);
+enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
+                                      fc_unattended_visitor *visit, void *ctx);
 
 #endif

@@ -42,9 +42,8 @@ struct fc_label_alerts { /* all zero is empty */
 
 /* Continues the scan for a few milliseconds, and adds the alerts that it finds. Call this until the
  * scan has no participants left. It overwrites the scan's callback. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts,
-                                                struct fc_attested_scan *scan,
-                                                struct fc_replica *replica, uint64_t now_ms);
+enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts, struct fc_attested_scan *scan,
+                                    struct fc_replica *replica, uint64_t now_ms);
 
 void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *out);
 

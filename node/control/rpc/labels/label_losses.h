@@ -33,9 +33,8 @@ size_t fc_label_losses_count(struct fc_label_losses *losses);
 
 /* Adds the losses that the forecast's changes would cause. The forecast's own callback is ignored.
  * Returns the store's errors or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_label_losses_find(struct fc_label_losses *losses,
-                                             struct fc_label_forecast forecast,
-                                             struct fc_replica *replica);
+enum fc_err fc_label_losses_find(struct fc_label_losses *losses, struct fc_label_forecast forecast,
+                                 struct fc_replica *replica);
 
 void fc_label_losses_pack(const struct fc_label_losses *losses, struct fc_buf *out);
 

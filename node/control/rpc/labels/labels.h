@@ -6,11 +6,9 @@
 
 /* Appends the ids of the participants whose feed keys are on this node, unless the catalogue has no
  * labels or register rows at all. Returns the store's errors or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_service_label_holders(const struct fc_service *service,
-                                                 struct fc_buf *out);
+enum fc_err fc_service_label_holders(const struct fc_service *service, struct fc_buf *out);
 
 /* Appends the ids of the members whose feed key is in the home. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_service_local_members(const struct fc_service *service,
-                                                 struct fc_buf *out);
+enum fc_err fc_service_local_members(const struct fc_service *service, struct fc_buf *out);
 
 #endif

@@ -28,7 +28,7 @@ struct fc_batch_thread { /* set the first four members, and zero the others */
 };
 
 /* Starts a batch, and the thread if necessary. May fail with FC_E_IO or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_batch_thread_begin(struct fc_batch_thread *thread, uint64_t budget_us);
+enum fc_err fc_batch_thread_begin(struct fc_batch_thread *thread, uint64_t budget_us);
 
 /* `compute` polls this function, and returns when it is true: the time is used up, or the thread is
  * being stopped. `thread` is a struct fc_batch_thread. */

@@ -39,8 +39,7 @@ enum fc_changelog_load {
 };
 
 /* Runs a batch if one is due and the clock is not in doubt, in its own transaction. */
-FC_MUST_USE enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer,
-                                                const struct fc_gate *gate, uint64_t now_us,
-                                                enum fc_changelog_load load);
+enum fc_err fc_changelog_writer_run(struct fc_changelog_writer *writer, const struct fc_gate *gate,
+                                    uint64_t now_us, enum fc_changelog_load load);
 
 #endif

@@ -33,7 +33,6 @@ uint64_t fc_indexing_due_us(const struct fc_indexing *indexing);
  *
  * Set `long_reader` while a backup or verification reads the whole store. No batch runs then,
  * because the pages that it replaced could not be reused, and the file would grow. */
-FC_MUST_USE enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us,
-                                        bool long_reader);
+enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool long_reader);
 
 #endif

@@ -10,9 +10,8 @@
 struct fc_offer_worker;
 
 /* The arguments are borrowed. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_offer_worker_create(struct fc_replica *replica,
-                                               struct fc_readers *readers, const struct fc_log *log,
-                                               struct fc_offer_worker **out);
+enum fc_err fc_offer_worker_create(struct fc_replica *replica, struct fc_readers *readers,
+                                   const struct fc_log *log, struct fc_offer_worker **out);
 void fc_offer_worker_destroy(struct fc_offer_worker *worker); /* NULL is fine */
 
 /* Returns a descriptor that becomes readable when a batch is computed, or -1 if none is under
@@ -32,7 +31,7 @@ void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us);
  * Returns FC_E_AGAIN until the work is done that was due at the first call with that number, and
  * then FC_OK. May also return a store error. If new changes keep the worker busy for a minute, the
  * call does the remaining work itself, so that no publisher can put an erasure off. */
-FC_MUST_USE enum fc_err fc_offer_worker_settle(void *worker, uint64_t request);
+enum fc_err fc_offer_worker_settle(void *worker, uint64_t request);
 
 /* Returns an issuer's status list that this node knows but that is no longer an entry of any feed,
  * so that the caller can publish it again (list_republish.h). Returns an empty span if there is

@@ -18,8 +18,8 @@ struct fc_thesaurus_loader {
 };
 
 /* Call it before any reader of the replica is opened. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader,
-                                                 struct fc_replica *replica);
+enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader,
+                                     struct fc_replica *replica);
 void fc_thesaurus_loader_finish(struct fc_thesaurus_loader *loader);
 
 /* Starts to load the configuration's files, unless they are the ones in use. */
@@ -29,8 +29,7 @@ bool fc_thesaurus_loader_busy(const struct fc_thesaurus_loader *loader);
 
 /* Waits for the files and puts them in use. On an error, which `error` describes, the previous
  * thesaurus stays. After FC_OK, call fc_thesaurus_loader_end. */
-FC_MUST_USE enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader,
-                                                  struct fc_error *error);
+enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, struct fc_error *error);
 
 /* Completes a reload after fc_thesaurus_loader_apply. With `keep`, the new thesaurus stays in use
  * and is logged. Otherwise the previous one is put back. */

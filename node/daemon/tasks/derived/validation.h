@@ -10,8 +10,8 @@
 struct fc_judging;
 
 /* The arguments are borrowed. Fails only with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_judging_create(struct fc_replica *replica, struct fc_readers *readers,
-                                          const struct fc_log *log, struct fc_judging **out);
+enum fc_err fc_judging_create(struct fc_replica *replica, struct fc_readers *readers,
+                              const struct fc_log *log, struct fc_judging **out);
 void fc_judging_destroy(struct fc_judging *validator); /* NULL is fine */
 
 /* Returns a descriptor that becomes readable when a batch is finished, or -1 if none is under

@@ -35,7 +35,7 @@ void fc_group_keeper_finish(struct fc_group_keeper *keeper);
 /* Call it about once a second. `changes` is the caller's count of changes to the replica, and the
  * groups are checked whenever it has grown. While any feed has groups, they are also checked every
  * five seconds or every `pause_ms`, whichever is longer. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes,
-                                            uint64_t pause_ms, uint64_t now_ms);
+enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes, uint64_t pause_ms,
+                                uint64_t now_ms);
 
 #endif

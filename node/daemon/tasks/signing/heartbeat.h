@@ -21,6 +21,6 @@ struct fc_heartbeats {
 void fc_heartbeats_finish(struct fc_heartbeats *heartbeats);
 
 /* Signs the heartbeats that are due, each in its own transaction. Errors: the store's. */
-FC_MUST_USE enum fc_err fc_heartbeats_run(struct fc_heartbeats *heartbeats, uint64_t now_ms);
+enum fc_err fc_heartbeats_run(struct fc_heartbeats *heartbeats, uint64_t now_ms);
 
 #endif

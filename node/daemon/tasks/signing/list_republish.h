@@ -17,9 +17,8 @@ struct fc_list_republisher { /* all zero: no list waits */
 
 /* Publishes `list` when this node's turn has come. `list` is a status list that no feed carries
  * now, or empty. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_list_republisher_run(struct fc_list_republisher *republisher,
-                                                struct fc_service *service,
-                                                const struct fc_log *log, struct fc_span list,
-                                                uint64_t now_us);
+enum fc_err fc_list_republisher_run(struct fc_list_republisher *republisher,
+                                    struct fc_service *service, const struct fc_log *log,
+                                    struct fc_span list, uint64_t now_us);
 
 #endif

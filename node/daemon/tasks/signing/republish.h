@@ -12,8 +12,7 @@ uint32_t fc_republish_delay_seconds(const struct fc_service *service);
 
 /* Publishes `bytes` as a public entry. Returns the store's errors, and puts any other error in
  * `*refusal`. */
-FC_MUST_USE enum fc_err fc_republish(struct fc_service *service, struct fc_span key,
-                                     const char *media_type, struct fc_span bytes, uint64_t now_ms,
-                                     enum fc_err *refusal);
+enum fc_err fc_republish(struct fc_service *service, struct fc_span key, const char *media_type,
+                         struct fc_span bytes, uint64_t now_ms, enum fc_err *refusal);
 
 #endif

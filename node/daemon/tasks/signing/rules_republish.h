@@ -23,8 +23,8 @@ struct fc_rules_carrier {
 /* Call it about once a second, with `may_publish` set once the node has caught up. `changes` is the
  * caller's count of changes to the replica. After a round that found nothing to do, the next one
  * starts only when that count has grown. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier,
-                                             struct fc_service *service, const struct fc_log *log,
-                                             bool may_publish, uint64_t changes, uint64_t now_ms);
+enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier, struct fc_service *service,
+                                 const struct fc_log *log, bool may_publish, uint64_t changes,
+                                 uint64_t now_ms);
 
 #endif

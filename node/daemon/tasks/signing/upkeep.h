@@ -39,6 +39,6 @@ void fc_upkeep_init(struct fc_upkeep *upkeep, struct fc_service *service,
 void fc_upkeep_finish(struct fc_upkeep *upkeep); /* all zero is fine */
 /* Does what is due and what the signing gate allows, each in a transaction of its own;
  * service->changed is set by what was taken in. Store errors. */
-FC_MUST_USE enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms);
+enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms);
 
 #endif

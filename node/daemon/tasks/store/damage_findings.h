@@ -30,7 +30,7 @@ bool fc_damage_findings_are_repairable(const struct fc_damage_findings *findings
  * --repair` does. Returns FC_E_STALE and changes nothing if a feed would fall back to an earlier
  * head, because a peer that is behind could then bring deleted entries back. Other errors are the
  * store's. */
-FC_MUST_USE enum fc_err fc_damage_findings_repair(const struct fc_damage_findings *findings,
-                                                  struct fc_service *service);
+enum fc_err fc_damage_findings_repair(const struct fc_damage_findings *findings,
+                                      struct fc_service *service);
 
 #endif

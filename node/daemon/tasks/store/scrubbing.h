@@ -40,7 +40,7 @@ uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing);
 /* Returns FC_OK once the content is erased, FC_E_AGAIN until then, and FC_E_MISSING for an unknown
  * ticket. Any other error (see fc_scrub_error_text) means that the pass failed; that was logged,
  * and it is not repeated without a new request. */
-FC_MUST_USE enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
+enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
 
 /* Call this when the store has refused a write. It fails all open requests with `err`, and frees
  * the disk space of the partly written new file. */

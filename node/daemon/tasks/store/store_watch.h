@@ -25,8 +25,8 @@ struct fc_store_watch_setup {
 struct fc_store_watch;
 
 /* Returns FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_store_watch_create(const struct fc_store_watch_setup *setup,
-                                              struct fc_store_watch **watch);
+enum fc_err fc_store_watch_create(const struct fc_store_watch_setup *setup,
+                                  struct fc_store_watch **watch);
 
 /* Call it after all other readers are closed, because they report to it. Accepts NULL. */
 void fc_store_watch_destroy(struct fc_store_watch *watch);
@@ -42,6 +42,6 @@ bool fc_store_watch_is_reading(const struct fc_store_watch *watch);
 /* Whether damaged rows should be repaired now. The repair blocks for a time that grows with the
  * damaged feeds, and returns the store's errors. */
 bool fc_store_watch_needs_repair(const struct fc_store_watch *watch, uint64_t now_us);
-FC_MUST_USE enum fc_err fc_store_watch_repair(struct fc_store_watch *watch, uint64_t now_us);
+enum fc_err fc_store_watch_repair(struct fc_store_watch *watch, uint64_t now_us);
 
 #endif

@@ -33,7 +33,7 @@ void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing);
  * 0, it makes a new request and stores its ticket there. The results are those of
  * fc_scrubbing_result, but FC_OK comes only when the views are scrubbed too. `scrubbing` is a
  * struct fc_view_scrubbing. */
-FC_MUST_USE enum fc_err fc_view_scrubbing_answer(void *scrubbing, uint64_t *ticket);
+enum fc_err fc_view_scrubbing_answer(void *scrubbing, uint64_t *ticket);
 
 /* When the next step is due; UINT64_MAX if there is nothing to do. */
 uint64_t fc_view_scrubbing_due_us(const struct fc_view_scrubbing *scrubbing);

@@ -27,19 +27,17 @@ const char *fc_iso_identifier(const struct fc_xml_node *record);
  * resource is skipped and reported. If two records have the same key, the first wins. If
  * `origin->service` is set, the record is also noted in `catalogue->inventory`, which a harvest
  * uses to detect deletions. May return FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node *record,
-                                   const struct fc_iso_origin *origin);
+enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node *record,
+                       const struct fc_iso_origin *origin);
 
 /* Like fc_iso_add, for an XML document that consists of one record. Invalid XML is not an error; it
  * is reported in the catalogue's diagnostics, `catalogue->odds`. */
-FC_MUST_USE enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key,
-                                         struct fc_span bytes);
+enum fc_err fc_iso_add_bytes(struct fc_catalogue *catalogue, const char *key, struct fc_span bytes);
 
 /* The two functions of the converter "iso19139", for files with one record or many, in any
  * envelope. node/formats/convert/converter.h describes them. */
 bool fc_iso_is_file(struct fc_span text);
-FC_MUST_USE enum fc_err fc_iso_add_file(struct fc_catalogue *catalogue,
-                                        const struct fc_catalogue_file *file,
-                                        struct fc_error *error);
+enum fc_err fc_iso_add_file(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
+                            struct fc_error *error);
 
 #endif

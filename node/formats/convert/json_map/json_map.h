@@ -110,7 +110,7 @@ struct fc_json_map {
 };
 
 /* Frees the memory and returns the first error: FC_E_NOMEM, FC_E_BOUND (the graph is full). */
-FC_MUST_USE enum fc_err fc_json_map_finish(struct fc_json_map *map);
+enum fc_err fc_json_map_finish(struct fc_json_map *map);
 
 /* Parses the next record and frees the previous one. Returns NULL if it is invalid, which is
  * reported under the name `place`. */

@@ -16,7 +16,7 @@ struct fc_json_sequence {
 
 /* Passes each array or object of the file to `add`. In a file with one value on each line, a broken
  * line is reported and skipped; any other broken file is FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_json_sequence_convert(
+enum fc_err fc_json_sequence_convert(
     struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
     void (*add)(struct fc_json_map *map, const struct fc_catalogue_file *file,
                 struct fc_json_sequence *sequence, struct fc_span value),

@@ -82,7 +82,7 @@ void fc_xml_map(struct fc_xml_map *map, struct fc_xml_subject *subject,
                 const struct fc_xml_node *node, const struct fc_xml_rule *rules);
 
 /* Frees the map's memory and returns its first error: FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_xml_map_finish(struct fc_xml_map *map);
+enum fc_err fc_xml_map_finish(struct fc_xml_map *map);
 
 /* These add one statement each, from callbacks. `language` and `datatype` may be NULL; an invalid
  * language tag is left out. */

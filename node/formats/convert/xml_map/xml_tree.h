@@ -26,9 +26,8 @@ struct fc_xml_records {
 };
 
 /* Calls `records->each` for every record. Returns its errors, and those of fc_xml_events_read. */
-FC_MUST_USE enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *records,
-                                            struct fc_rdf_diagnostics *diagnostics,
-                                            struct fc_error *error);
+enum fc_err fc_xml_records_read(struct fc_span bytes, struct fc_xml_records *records,
+                                struct fc_rdf_diagnostics *diagnostics, struct fc_error *error);
 
 /* Paths are constants in a small subset of XPath, with steps separated by "/":
  *   a|b     children with either name      @a       an attribute

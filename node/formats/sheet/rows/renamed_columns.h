@@ -6,7 +6,7 @@
 
 /* Changes the workbook's cells, and warns of a heading that no worksheet has. Fails only with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_sheet_rename_columns(struct fc_sheet_reading *reading);
+enum fc_err fc_sheet_rename_columns(struct fc_sheet_reading *reading);
 
 /* Warns that the heading of `place->column` is unknown, and shows how to rename it. */
 void fc_sheet_report_unknown_heading(struct fc_sheet_reading *reading,

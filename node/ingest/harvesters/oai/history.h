@@ -8,12 +8,11 @@
 
 /* Adds a record of a response; `number` tells apart records without an identifier. The graph must
  * exist. Fails with FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue,
-                                           const struct fc_oai_request *request,
-                                           const struct fc_oai_record *record, uint64_t number);
+enum fc_err fc_oai_history_add(struct fc_catalogue *catalogue, const struct fc_oai_request *request,
+                               const struct fc_oai_record *record, uint64_t number);
 
 /* Replaces the history with the statements of each record's newest version. Fails with FC_E_BOUND
  * or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_oai_history_convert(struct fc_catalogue *catalogue);
+enum fc_err fc_oai_history_convert(struct fc_catalogue *catalogue);
 
 #endif

@@ -24,7 +24,7 @@ struct fc_oai_plan { /* a response, and what follows from it */
 
 /* Parses a response and decides what to request next. Fails with FC_E_FORMAT, or FC_E_STALE for an
  * expired token, each with a message in `error`; or with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_oai_plan(const struct fc_source_page *page, struct fc_oai_plan *step,
-                                    struct fc_error *error);
+enum fc_err fc_oai_plan(const struct fc_source_page *page, struct fc_oai_plan *step,
+                        struct fc_error *error);
 
 #endif

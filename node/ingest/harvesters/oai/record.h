@@ -8,8 +8,8 @@
  * DataCite and Dublin Core (https://www.dublincore.org/specifications/dublin-core/dces/) become a
  * dataset or other resource named `key`, which links to the record's `url` unless that is "".
  * Unreadable metadata is skipped. May fail with FC_E_BOUND or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key,
-                                          const char *url, struct fc_span metadata);
+enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key, const char *url,
+                              struct fc_span metadata);
 
 /* Reports an unusable record. An entry that was made from it earlier stays. */
 void fc_oai_record_skip(struct fc_catalogue *catalogue, const char *key, const char *why);

@@ -52,8 +52,7 @@ bool fc_oai_is_response(struct fc_span bytes);
 
 /* A record that is not well-formed is passed on as unusable. Errors are as for fc_xml_events_read,
  * or the error from a callback. */
-FC_MUST_USE enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *response,
-                                             struct fc_rdf_diagnostics *diagnostics,
-                                             struct fc_error *error);
+enum fc_err fc_oai_response_read(struct fc_span bytes, struct fc_oai_response *response,
+                                 struct fc_rdf_diagnostics *diagnostics, struct fc_error *error);
 
 #endif

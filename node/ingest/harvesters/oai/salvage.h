@@ -9,6 +9,6 @@
  * so are XML declarations inside records. A record that is still malformed is reduced to its
  * header, with the reason in the attribute "malformed". Returns FC_E_FORMAT if the response is
  * truncated, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_oai_salvage(struct fc_span bytes, struct fc_buf *out);
+enum fc_err fc_oai_salvage(struct fc_span bytes, struct fc_buf *out);
 
 #endif

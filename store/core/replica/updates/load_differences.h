@@ -16,7 +16,7 @@ typedef void fc_difference_visitor(void *ctx, enum fc_difference kind, struct fc
                                    fc_version version);
 
 /* Visits the differences that a walk (fc_load_walk) has found. Returns the store's errors. */
-FC_MUST_USE enum fc_err fc_load_differences(const struct fc_load *load,
-                                            fc_difference_visitor *visit, void *ctx);
+enum fc_err fc_load_differences(const struct fc_load *load, fc_difference_visitor *visit,
+                                void *ctx);
 
 #endif

@@ -19,7 +19,7 @@ void fc_holder_matcher_finish(struct fc_holder_matcher *matcher);
 
 /* Sets `*out` to the row's holder, or to zero if no member or more than one matches. Fails only
  * with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_holder_match(struct fc_holder_matcher *matcher,
-                                        const struct fc_register_row *row, struct fc_hash *out);
+enum fc_err fc_holder_match(struct fc_holder_matcher *matcher, const struct fc_register_row *row,
+                            struct fc_hash *out);
 
 #endif

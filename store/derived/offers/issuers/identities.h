@@ -53,8 +53,8 @@ void fc_identities_finish(struct fc_identities *identities);
 
 /* Parses the section's JSON. Returns FC_E_FORMAT, with the reason in `error` unless that is NULL,
  * or FC_E_NOMEM. Finish `out` even after a failure. */
-FC_MUST_USE enum fc_err fc_identities_parse(struct fc_span data, struct fc_identities *out,
-                                            struct fc_error *error);
+enum fc_err fc_identities_parse(struct fc_span data, struct fc_identities *out,
+                                struct fc_error *error);
 
 /* Appends one item of the section's list, as JSON on one line. */
 void fc_member_identity_write(const struct fc_member_identity *identity, struct fc_buf *out);
@@ -63,8 +63,7 @@ void fc_member_identity_write(const struct fc_member_identity *identity, struct 
  * earlier call, and is read again only if the section has changed. While a charter is disputed, a
  * value counts only if every newer version gives it to the same member alone. Returns FC_E_NOMEM or
  * a store error. */
-FC_MUST_USE enum fc_err fc_identities_refresh(struct fc_replica *replica,
-                                              struct fc_identities *identities);
+enum fc_err fc_identities_refresh(struct fc_replica *replica, struct fc_identities *identities);
 
 /* Returns what is recorded for a member, shared values included, or NULL. */
 const struct fc_member_identity *fc_identities_of(const struct fc_identities *identities,

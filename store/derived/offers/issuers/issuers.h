@@ -46,8 +46,7 @@ void fc_issuers_finish(struct fc_issuers *issuers);
 
 /* Parses the section's JSON. Returns FC_E_FORMAT, with the reason in `error` unless that is NULL,
  * or FC_E_NOMEM. Finish `out` even after a failure. */
-FC_MUST_USE enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out,
-                                         struct fc_error *error);
+enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out, struct fc_error *error);
 
 /* Appends the section's data: a line for each issuer, and then the keys. Returns the length of what
  * precedes the keys, which is all that a governor must read. */
@@ -56,7 +55,7 @@ size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct 
 /* Loads the issuers that count now. While a charter is disputed, the ledger may hold newer versions
  * of the section that are not in force. A key or scheme then counts only if all of those grant it
  * too. Returns FC_E_NOMEM or a store error on failure. Finish `out` even then. */
-FC_MUST_USE enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *out);
+enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *out);
 
 /* Returns the issuer with this id, or NULL. `id` may be NULL. */
 const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const char *id);
@@ -81,7 +80,7 @@ bool fc_issuer_narrow(struct fc_issuer *issuer, const struct fc_issuer *later);
 
 /* Computes the JWK thumbprint (RFC 7638) of a public key. Returns FC_E_FORMAT if it is not an OKP,
  * EC or RSA key or has a private part, or FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_issuer_key_fingerprint(const struct fc_json_view *jwk,
-                                                  char out[FC_KEY_FINGERPRINT_BYTES]);
+enum fc_err fc_issuer_key_fingerprint(const struct fc_json_view *jwk,
+                                      char out[FC_KEY_FINGERPRINT_BYTES]);
 
 #endif

@@ -29,8 +29,7 @@ void fc_mirrors_finish(struct fc_mirrors *mirrors);
 
 /* Parses the section's JSON. Returns FC_E_FORMAT, with the reason in `error` unless that is NULL,
  * or FC_E_NOMEM. Finish `out` even after a failure. */
-FC_MUST_USE enum fc_err fc_mirrors_parse(struct fc_span data, struct fc_mirrors *out,
-                                         struct fc_error *error);
+enum fc_err fc_mirrors_parse(struct fc_span data, struct fc_mirrors *out, struct fc_error *error);
 
 /* Appends one item of the section's list, as JSON on one line. */
 void fc_mirror_write(const struct fc_mirror *mirror, struct fc_buf *out);
@@ -39,7 +38,7 @@ void fc_mirrors_write(const struct fc_mirrors *mirrors, struct fc_buf *out); /* 
 
 /* Loads the mirrors that count now, as fc_issuers_in_force does. In a dispute, the lowest maximum
  * age counts. */
-FC_MUST_USE enum fc_err fc_mirrors_in_force(struct fc_replica *replica, struct fc_mirrors *out);
+enum fc_err fc_mirrors_in_force(struct fc_replica *replica, struct fc_mirrors *out);
 
 /* Returns the member's mirror whose list entry has this key, or NULL. */
 const struct fc_mirror *fc_mirrors_find(const struct fc_mirrors *mirrors,

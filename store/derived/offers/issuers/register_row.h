@@ -54,8 +54,8 @@ void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out
 /* Parses an entry's document into the arena. Returns FC_E_FORMAT if it is not a
  * register row, its id is not the entry's key, or this release does not know its scheme. May also
  * return FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_register_row_read(const struct fc_entry *entry, struct fc_span document,
-                                             struct fc_arena *arena, struct fc_register_row *out);
+enum fc_err fc_register_row_read(const struct fc_entry *entry, struct fc_span document,
+                                 struct fc_arena *arena, struct fc_register_row *out);
 
 /* Converts the row's dates to Unix times. The end is exclusive, and 0 means unbounded. */
 void fc_register_row_period(const struct fc_register_row *row, uint64_t *from_ms,

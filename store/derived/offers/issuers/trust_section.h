@@ -28,8 +28,8 @@ struct fc_trust_version {
  * the ledger may hold newer versions that are not in force. These are visited next, because only
  * what all of them grant counts. Returns the errors of `each` and of the store. */
 typedef enum fc_err fc_trust_version_each(void *ctx, const struct fc_trust_version *version);
-FC_MUST_USE enum fc_err fc_trust_section_each(struct fc_replica *replica, const char *name,
-                                              fc_trust_version_each *each, void *ctx);
+enum fc_err fc_trust_section_each(struct fc_replica *replica, const char *name,
+                                  fc_trust_version_each *each, void *ctx);
 
 /* Identifies those versions without reading them. It is zero if there are none. */
 struct fc_hash fc_trust_section_stamp(struct fc_replica *replica, const char *name);
@@ -37,16 +37,14 @@ struct fc_hash fc_trust_section_stamp(struct fc_replica *replica, const char *na
 /* Parses a section and checks its version. `members` names all that it may have: "version", the
  * list, any others, and NULL. The list may have `max` items. Returns FC_E_FORMAT with a message, or
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_trust_section_parse(struct fc_arena *arena, struct fc_span data,
-                                               const char *const *members, uint32_t max,
-                                               const struct fc_json_view **root,
-                                               struct fc_error *error);
+enum fc_err fc_trust_section_parse(struct fc_arena *arena, struct fc_span data,
+                                   const char *const *members, uint32_t max,
+                                   const struct fc_json_view **root, struct fc_error *error);
 
 /* Fails unless the item is an object with only `known` members. The message calls it by `noun` and
  * `number`, as in "issuer 3". */
-FC_MUST_USE enum fc_err fc_trust_item_check(const struct fc_json_view *item,
-                                            const char *const *known, const char *noun,
-                                            unsigned number, struct fc_error *error);
+enum fc_err fc_trust_item_check(const struct fc_json_view *item, const char *const *known,
+                                const char *noun, unsigned number, struct fc_error *error);
 
 /* Returns a member's text, or NULL if it is missing, empty or longer than `max`. */
 const char *fc_trust_item_text(const struct fc_json_view *item, const char *name, size_t max);

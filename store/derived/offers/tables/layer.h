@@ -31,7 +31,7 @@ struct fc_offer_layer { /* a zeroed layer is closed */
 
 /* Opens a snapshot of a replica, whose index must be ready. Close the layer even after a
  * failure. */
-FC_MUST_USE enum fc_err fc_layer_open(struct fc_offer_layer *layer, struct fc_replica *replica);
+enum fc_err fc_layer_open(struct fc_offer_layer *layer, struct fc_replica *replica);
 void fc_layer_close(struct fc_offer_layer *layer);
 
 struct fc_stored_entry {
@@ -43,36 +43,33 @@ struct fc_stored_entry {
 };
 
 /* Sets only `doc`, `generation`, `participant` and `entry.key_hash`, for a visible document. */
-FC_MUST_USE enum fc_err fc_layer_locate(struct fc_offer_layer *layer, uint32_t doc,
-                                        struct fc_stored_entry *out);
+enum fc_err fc_layer_locate(struct fc_offer_layer *layer, uint32_t doc,
+                            struct fc_stored_entry *out);
 
 /* Reads a whole entry into the arena. A content larger than `bytes_max` is left out. */
-FC_MUST_USE enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc, size_t bytes_max,
-                                      struct fc_arena *arena, struct fc_stored_entry *out);
+enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc, size_t bytes_max,
+                          struct fc_arena *arena, struct fc_stored_entry *out);
 
 /* Finds the generation of a participant's feed, or 0 if this layer has no such feed. */
-FC_MUST_USE enum fc_err fc_layer_generation(struct fc_offer_layer *layer,
-                                            const struct fc_hash *participant,
-                                            uint32_t *generation);
+enum fc_err fc_layer_generation(struct fc_offer_layer *layer, const struct fc_hash *participant,
+                                uint32_t *generation);
 
 /* Finds an entry's document. Returns FC_E_MISSING if the feed has no such visible entry. */
-FC_MUST_USE enum fc_err fc_layer_find(struct fc_offer_layer *layer, uint32_t generation,
-                                      const struct fc_hash *key_hash, uint32_t *doc);
+enum fc_err fc_layer_find(struct fc_offer_layer *layer, uint32_t generation,
+                          const struct fc_hash *key_hash, uint32_t *doc);
 
 /* Creates the set of a feed's visible documents. The caller destroys it, even after a failure. */
-FC_MUST_USE enum fc_err fc_layer_feed_docs(struct fc_offer_layer *layer, uint32_t generation,
-                                           struct fc_docs **docs);
+enum fc_err fc_layer_feed_docs(struct fc_offer_layer *layer, uint32_t generation,
+                               struct fc_docs **docs);
 
 /* Reads the hash (fc_column_of_subject) of a document's subject. It is 0 if the document has no
  * subject, or that is its key. */
-FC_MUST_USE enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc,
-                                         uint32_t *subject);
+enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc, uint32_t *subject);
 
 /* Lists a feed's visible documents with this subject hash. There may be more if the list is
  * full. */
-FC_MUST_USE enum fc_err fc_layer_find_by_subject(struct fc_offer_layer *layer, uint32_t generation,
-                                                 uint32_t subject,
-                                                 uint32_t docs[FC_SAME_SUBJECT_MAX],
-                                                 uint32_t *count);
+enum fc_err fc_layer_find_by_subject(struct fc_offer_layer *layer, uint32_t generation,
+                                     uint32_t subject, uint32_t docs[FC_SAME_SUBJECT_MAX],
+                                     uint32_t *count);
 
 #endif

@@ -47,8 +47,8 @@ static inline bool fc_page_next(struct fc_page_reader *reader)
 }
 
 /* One document's record, borrowed from the store; empty if it has none. */
-FC_MUST_USE enum fc_err fc_page_get(struct fc_txn *txn, const struct fc_page_table *table,
-                                    uint32_t doc, struct fc_span *record);
+enum fc_err fc_page_get(struct fc_txn *txn, const struct fc_page_table *table, uint32_t doc,
+                        struct fc_span *record);
 
 /* Collects changes to write each page once. All zero is empty. */
 struct fc_page_writer {
@@ -63,6 +63,6 @@ void fc_page_writer_add(struct fc_page_writer *writer, const struct fc_page_tabl
                         uint32_t doc, struct fc_span bytes);
 
 /* Writes the changed pages. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_page_writer_flush(struct fc_page_writer *writer, struct fc_index *index);
+enum fc_err fc_page_writer_flush(struct fc_page_writer *writer, struct fc_index *index);
 
 #endif

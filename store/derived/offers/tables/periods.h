@@ -40,15 +40,14 @@ struct fc_periods_query {
 
 /* Adds the documents that are attested for a scheme, or for one of its editions or levels. Some
  * may be gone or hidden. */
-FC_MUST_USE enum fc_err fc_periods_find_attested(const struct fc_periods_query *query,
-                                                 const struct fc_code *scheme,
-                                                 struct fc_docs *docs);
+enum fc_err fc_periods_find_attested(const struct fc_periods_query *query,
+                                     const struct fc_code *scheme, struct fc_docs *docs);
 
 /* Calls `each` with the attested documents of every scheme that facets count, which is a scheme
  * without its edition. An error from `each` stops the iteration and is returned. */
-FC_MUST_USE enum fc_err fc_periods_each(const struct fc_periods_query *query,
-                                        enum fc_err (*each)(void *ctx, const struct fc_code *scheme,
-                                                            const struct fc_docs *docs),
-                                        void *ctx);
+enum fc_err fc_periods_each(const struct fc_periods_query *query,
+                            enum fc_err (*each)(void *ctx, const struct fc_code *scheme,
+                                                const struct fc_docs *docs),
+                            void *ctx);
 
 #endif

@@ -42,14 +42,11 @@ struct fc_index_key fc_offer_key_numbered(enum fc_offer_row kind, uint32_t numbe
 void fc_offer_key_append(struct fc_index_key *key, const void *bytes, size_t len);
 
 /* The row is borrowed from the store, and empty if there is none. */
-FC_MUST_USE enum fc_err fc_offer_row_get(struct fc_txn *txn, struct fc_index_key key,
-                                         struct fc_span *row);
+enum fc_err fc_offer_row_get(struct fc_txn *txn, struct fc_index_key key, struct fc_span *row);
 
 /* Stores a row, or deletes it if `row` is empty. Needs the write transaction. */
-FC_MUST_USE enum fc_err fc_offer_row_put(struct fc_index *index, struct fc_index_key key,
-                                         struct fc_span row);
-FC_MUST_USE enum fc_err fc_offer_rows_exist(struct fc_txn *txn, struct fc_index_key prefix,
-                                            bool *exist);
+enum fc_err fc_offer_row_put(struct fc_index *index, struct fc_index_key key, struct fc_span row);
+enum fc_err fc_offer_rows_exist(struct fc_txn *txn, struct fc_index_key prefix, bool *exist);
 
 struct fc_offer_counters {
     uint32_t evidence; /* the number of batches that changed evidence */
@@ -57,9 +54,8 @@ struct fc_offer_counters {
     uint32_t batches;  /* the number of batches that ran a job, and so wrote watch lists */
 };
 
-FC_MUST_USE enum fc_err fc_offer_counters_get(struct fc_txn *txn, struct fc_offer_counters *out);
-FC_MUST_USE enum fc_err fc_offer_counters_put(struct fc_index *index,
-                                              const struct fc_offer_counters *counters);
+enum fc_err fc_offer_counters_get(struct fc_txn *txn, struct fc_offer_counters *out);
+enum fc_err fc_offer_counters_put(struct fc_index *index, const struct fc_offer_counters *counters);
 
 /* -- sets of documents ------------------------------------------------------------------------- */
 
@@ -80,15 +76,13 @@ struct fc_offer_sets { /* all zero: not read */
 };
 
 /* Reading and copying both create sets that the caller must finish, even after a failure. */
-FC_MUST_USE enum fc_err fc_offer_sets_read(struct fc_txn *txn, struct fc_offer_sets *out);
-FC_MUST_USE enum fc_err fc_offer_sets_copy(const struct fc_offer_sets *sets,
-                                           struct fc_offer_sets *out);
+enum fc_err fc_offer_sets_read(struct fc_txn *txn, struct fc_offer_sets *out);
+enum fc_err fc_offer_sets_copy(const struct fc_offer_sets *sets, struct fc_offer_sets *out);
 void fc_offer_sets_finish(struct fc_offer_sets *sets);
 
 /* Changes the stored sets from `before` to `after`, writing only the difference. */
-FC_MUST_USE enum fc_err fc_offer_sets_write(struct fc_index *index,
-                                            const struct fc_offer_sets *before,
-                                            const struct fc_offer_sets *after);
+enum fc_err fc_offer_sets_write(struct fc_index *index, const struct fc_offer_sets *before,
+                                const struct fc_offer_sets *after);
 
 /* Iterates over a set in ascending order. Set `docs` and zero the rest. The set must not change
  * meanwhile. */

@@ -15,8 +15,7 @@ void fc_withdrawn_claims_write(struct fc_page_writer *writer, uint32_t doc, stru
 
 /* Adds the documents whose claim of the scheme has been withdrawn: to `of_provider` if the issuer
  * has named only their provider, and otherwise to `of_offer`. Some may be gone or hidden. */
-FC_MUST_USE enum fc_err fc_withdrawn_claims_find(struct fc_txn *txn, const struct fc_code *scheme,
-                                                 struct fc_docs *of_offer,
-                                                 struct fc_docs *of_provider);
+enum fc_err fc_withdrawn_claims_find(struct fc_txn *txn, const struct fc_code *scheme,
+                                     struct fc_docs *of_offer, struct fc_docs *of_provider);
 
 #endif

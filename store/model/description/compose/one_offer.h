@@ -15,8 +15,7 @@
  *
  * `document` was read from `bytes`. If it was only identified, this function describes `bytes`
  * itself, and can then also fail with FC_E_NOMEM. `cache` may be NULL. */
-FC_MUST_USE enum fc_err fc_one_offer_check(struct fc_desc_cache *cache, struct fc_span bytes,
-                                           const struct fc_document *document,
-                                           struct fc_error *error);
+enum fc_err fc_one_offer_check(struct fc_desc_cache *cache, struct fc_span bytes,
+                               const struct fc_document *document, struct fc_error *error);
 
 #endif

@@ -7,6 +7,6 @@
 /* Sets two members of each shape's struct fc_shacl_traits. `cycle` is a number shared by shapes
  * that refer to each other, or 0. `partial` says that constraints are ignored in the shape, or in
  * one that it refers to directly or indirectly. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_find_cycles(struct fc_shacl_shapes *shapes);
+enum fc_err fc_shacl_find_cycles(struct fc_shacl_shapes *shapes);
 
 #endif

@@ -90,8 +90,7 @@ struct fc_shacl_reader {
 
 /* Borrows `shapes` and indexes their graph. The reader must be finished even if this fails with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader,
-                                             struct fc_shacl_shapes *shapes);
+enum fc_err fc_shacl_reader_init(struct fc_shacl_reader *reader, struct fc_shacl_shapes *shapes);
 void fc_shacl_reader_finish(struct fc_shacl_reader *reader);
 
 /* Allocates a zeroed array that lives as long as the shapes. On failure, sets `failed` and returns

@@ -13,17 +13,17 @@ struct fc_regex;
 
 /* Compiles a pattern. If it is invalid, returns FC_E_FORMAT and sets `*problem` to a constant
  * string. Can also fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_regex_create(const char *pattern, const char *flags,
-                                        struct fc_regex **regex, const char **problem);
+enum fc_err fc_regex_create(const char *pattern, const char *flags, struct fc_regex **regex,
+                            const char **problem);
 
 /* Several threads may copy one expression at the same time. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_regex_copy(const struct fc_regex *regex, struct fc_regex **copy);
+enum fc_err fc_regex_copy(const struct fc_regex *regex, struct fc_regex **copy);
 void fc_regex_destroy(struct fc_regex *regex); /* NULL is fine */
 
 /* Sets `*found` to whether the expression matches anywhere in UTF-8 text, and subtracts the cost
  * from `*steps_left`. Fails with FC_E_BOUND if the steps or the backtracking stack run out, or with
  * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_regex_find(struct fc_regex *regex, struct fc_span text,
-                                      uint64_t *steps_left, bool *found);
+enum fc_err fc_regex_find(struct fc_regex *regex, struct fc_span text, uint64_t *steps_left,
+                          bool *found);
 
 #endif

@@ -49,9 +49,8 @@ struct fc_shape_files {    /* all zero is empty */
  * must be finished even after an error. `contexts` supplies the contexts that JSON-LD files refer
  * to, and may be NULL. Fails with FC_E_NOMEM, or with FC_E_FORMAT or FC_E_BOUND, for which `out`
  * names the file and the reason. */
-FC_MUST_USE enum fc_err fc_shape_files_load(struct fc_shape_file *files, size_t count,
-                                            const struct fc_contexts *contexts,
-                                            struct fc_shape_files *out);
+enum fc_err fc_shape_files_load(struct fc_shape_file *files, size_t count,
+                                const struct fc_contexts *contexts, struct fc_shape_files *out);
 void fc_shape_files_finish(struct fc_shape_files *loaded);
 
 #endif

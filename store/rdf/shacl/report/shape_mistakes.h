@@ -7,13 +7,13 @@
 
 /* Calls `report` with a one-line message for each mistaken term of a sorted graph. `graph` may be
  * NULL. Can fail with FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_shape_mistakes_report(const struct fc_rdf *graph,
-                                                 void (*report)(void *ctx, const char *text),
-                                                 void *ctx);
+enum fc_err fc_shape_mistakes_report(const struct fc_rdf *graph,
+                                     void (*report)(void *ctx, const char *text), void *ctx);
 
 /* The same without the undefined shapes, which another file may define. The graph need not be
  * sorted. */
-FC_MUST_USE enum fc_err fc_shape_mistakes_report_misspelt(
-    const struct fc_rdf *graph, void (*report)(void *ctx, const char *text), void *ctx);
+enum fc_err fc_shape_mistakes_report_misspelt(const struct fc_rdf *graph,
+                                              void (*report)(void *ctx, const char *text),
+                                              void *ctx);
 
 #endif

@@ -42,10 +42,9 @@ struct fc_violation { /* a string is NULL where it does not apply */
 
 /* Describes one result of validating `data`. `names` may be NULL. The strings are allocated in the
  * arena. Fails with FC_E_NOMEM, or with FC_E_BOUND at the arena's limit. */
-FC_MUST_USE enum fc_err fc_violation_describe(const struct fc_shacl_result *result,
-                                              const struct fc_rdf *data,
-                                              const struct fc_short_names *names,
-                                              struct fc_arena *arena, struct fc_violation *out);
+enum fc_err fc_violation_describe(const struct fc_shacl_result *result, const struct fc_rdf *data,
+                                  const struct fc_short_names *names, struct fc_arena *arena,
+                                  struct fc_violation *out);
 
 /* "violation", "warning" or "info" */
 const char *fc_violation_severity_name(enum fc_shacl_severity severity);

@@ -9,6 +9,6 @@ void fc_price_notes_add_unit(struct fc_search_run *run);
 
 /* Says so if the query has a currency, and a match or an offer that was left out cannot be
  * converted to it. An earlier note stays. */
-FC_MUST_USE enum fc_err fc_price_notes_add_rates(struct fc_search_run *run);
+enum fc_err fc_price_notes_add_rates(struct fc_search_run *run);
 
 #endif

@@ -8,16 +8,15 @@
 
 /* Adds what a clause cannot judge to `docs`, which are its matches. For a negated clause they pass
  * anyway, and are only noted. */
-FC_MUST_USE enum fc_err fc_unjudged_admit(struct fc_search_run *run,
-                                          const struct fc_query_clause *clause,
-                                          struct fc_docs *docs);
+enum fc_err fc_unjudged_admit(struct fc_search_run *run, const struct fc_query_clause *clause,
+                              struct fc_docs *docs);
 
 /* These entries match on other grounds, so they are not dropped. */
 void fc_unjudged_exempt(struct fc_search_run *run, const struct fc_docs *docs);
 
 /* Call it when all clauses have been applied. It sets the result's counts and note, and leaves the
  * true matches in the run; or, if the query asks for them, those that are unstated. */
-FC_MUST_USE enum fc_err fc_unjudged_settle(struct fc_search_run *run);
+enum fc_err fc_unjudged_settle(struct fc_search_run *run);
 
 void fc_unjudged_destroy(struct fc_unjudged *unjudged); /* NULL is fine */
 

@@ -15,12 +15,11 @@ struct fc_checked_page {
 /* Lists the matches after `start` that satisfy the phrases. The page has more, but is not full, if
  * the search has read as much as it may. At least one match is checked, so paging always advances.
  */
-FC_MUST_USE enum fc_err fc_checked_page_find(struct fc_search_run *run, fc_page_finder *find,
-                                             struct fc_page_start start,
-                                             struct fc_checked_page *page);
+enum fc_err fc_checked_page_find(struct fc_search_run *run, fc_page_finder *find,
+                                 struct fc_page_start start, struct fc_checked_page *page);
 
 /* The start of the page that follows a match. */
-FC_MUST_USE enum fc_err fc_page_start_after(struct fc_search_run *run, struct fc_ranked last,
-                                            struct fc_page_start *start);
+enum fc_err fc_page_start_after(struct fc_search_run *run, struct fc_ranked last,
+                                struct fc_page_start *start);
 
 #endif

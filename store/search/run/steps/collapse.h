@@ -11,7 +11,7 @@ struct fc_collapsed; /* the groups of one search */
 
 /* Takes the others out of `run->found`, unless the query does not collapse. End it even after an
  * error. */
-FC_MUST_USE enum fc_err fc_collapse_begin(struct fc_search_run *run, struct fc_collapsed **out);
+enum fc_err fc_collapse_begin(struct fc_search_run *run, struct fc_collapsed **out);
 
 /* Puts them back, sets `more` in the hits, and frees the groups. */
 void fc_collapse_end(struct fc_search_run *run, struct fc_collapsed *collapsed);

@@ -6,6 +6,6 @@
 
 /* Finds their joint numbers. `*out` is NULL if there are none. The caller destroys it, even after
  * an error. */
-FC_MUST_USE enum fc_err fc_named_docs_find(struct fc_search_run *run, struct fc_docs **out);
+enum fc_err fc_named_docs_find(struct fc_search_run *run, struct fc_docs **out);
 
 #endif

@@ -13,16 +13,16 @@ enum fc_result_tier {
 };
 
 /* Sets `run->supporting`. Call it before the search finds anything. */
-FC_MUST_USE enum fc_err fc_run_find_supporting(struct fc_search_run *run);
+enum fc_err fc_run_find_supporting(struct fc_search_run *run);
 
 /* Sets `run->off_sale` from the matches, in the orders that put those last. */
-FC_MUST_USE enum fc_err fc_run_find_off_sale(struct fc_search_run *run);
+enum fc_err fc_run_find_off_sale(struct fc_search_run *run);
 
 enum fc_result_tier fc_run_tier_of(const struct fc_search_run *run, uint32_t doc);
 
 /* Like fc_run_joint_page, but one tier after the other, beginning with that of `start`. */
-FC_MUST_USE enum fc_err fc_run_tiered_page(struct fc_search_run *run, fc_page_finder *find,
-                                           const struct fc_page_start *start, uint32_t wanted,
-                                           struct fc_ranked *list, uint32_t *count);
+enum fc_err fc_run_tiered_page(struct fc_search_run *run, fc_page_finder *find,
+                               const struct fc_page_start *start, uint32_t wanted,
+                               struct fc_ranked *list, uint32_t *count);
 
 #endif
